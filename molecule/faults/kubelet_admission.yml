@@ -25,6 +25,7 @@
         namespace: "{{ sandbox }}"
         kubeconfig: "{{ kube_admin_kubeconfig }}"
         state: gated
+        return_values: [findings, pods]
       register: predicted
       failed_when: predicted.pods is not defined
 

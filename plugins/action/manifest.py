@@ -11,12 +11,13 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
+from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 from ansible.utils.color import ANSIBLE_COLOR
 
 from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._base.log_text import escaped, one_line, without_commands
-from ..module_utils._kube.results.gate import GATED
+from ..module_utils._kube.results.gate import GATED, PRESENT
 from ..plugin_utils._gate.apply.diffs import ansible_diff
 from ..plugin_utils._gate.releases.files import escaping_links
 from ..plugin_utils._gate.reports import text
@@ -24,8 +25,9 @@ from ..plugin_utils._gate.request.k8s_options import k8s_problems
 from ..plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils._gate.run import Detail, GateRun, run_gate
 from ..plugin_utils._run.output import escapes_message, show, warn
-from ..plugin_utils._run.task_access import ambiguous_cluster, task_cluster, task_environment
+from ..plugin_utils._run.task_access import ambiguous_cluster, task_cluster, task_environment, task_means_a_cluster
 from ..plugin_utils._run.task_paths import TaskPaths
+from ..plugin_utils._run.task_templates import render_templates
 from ..plugin_utils._values.option_values import type_problems
 from ..plugin_utils._values.plain import plain
 
@@ -34,6 +36,10 @@ NOT_LOCAL = (
     "localhost, connection: local or delegate_to: localhost; also set kubeconfig, to a file on the controller)"
 )
 NO_STATE = Problem("state", "not set", "present to check and apply, gated to only check, or absent")
+IN_A_LOOP = (
+    "the gate checks each item of this loop alone. The items may not fit into one cluster together, and a report file "
+    "keeps only the last item. Pass the manifests of all items to one task without a loop."
+)
 TWO_DEFINITIONS = Problem("resource_definition", "set together with its other name, definition", "one of them")
 
 
@@ -59,8 +65,8 @@ class ActionModule(ActionBase):
             params, problems = self._params()
             if (params["state"] != GATED or params["dry_run"] == "server") and self._connection.transport != "local":
                 return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
-            omitted = set(DETAILS) - set(params["return_values"] or ())
-            detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES
+            returned = set(params["return_values"] or ())
+            detail = Detail.LINES if "findings" in returned or self._display.verbosity else Detail.BRIEF
             run = self._run_gate(params, problems, detail, task_vars or {})
         except InputError as error:
             message = "\n".join(one_line(str(each)) for each in error.problems)
@@ -69,12 +75,17 @@ class ActionModule(ActionBase):
             return dict(result, failed=True, passed=False, msg=message, problems=listed)
         for warning in run.warnings:
             warn(warning)
+        only_checks = params["state"] == GATED or (params["state"] == PRESENT and self._task.check_mode)
+        if self._task.loop is not None and only_checks and (run.result.nodes or params["report"]):
+            warn(IN_A_LOOP)  # Ansible shows equal warnings once.
         render = text.render if self._display.verbosity else text.render_brief
         self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
         result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.
         values = run.result.as_dict()
         values["placements"] = values.pop("results")  # Ansible would take that for the items of a loop.
-        result.update((name, value) for name, value in values.items() if name not in omitted)
+        if not run.passed and "return_values" not in self._task.args:  # Ansible prints all values of a failed task.
+            returned = {"findings"}
+        result.update((name, value) for name, value in values.items() if name in returned or name not in DETAILS)
         result.update(failed=not run.passed, passed=run.passed, changed=bool(run.changes), msg=one_line(run.message))
         # Ansible prints the diff, and all return values of a failed task.
         if self._task.diff:
@@ -86,29 +97,46 @@ class ActionModule(ActionBase):
         arguments = plain(self._task.args)
         problems = [] if "state" in arguments else [NO_STATE]
         problems += type_problems(GATE_ARGUMENT_SPEC, arguments)
+        problems += self._paths().content_problems(arguments)
         if "definition" in arguments and "resource_definition" in arguments:
             problems.append(TWO_DEFINITIONS)
         if foreign := list(k8s_problems(arguments)):
             explained = {problem.place for problem in foreign}
             raise InputError([*foreign, *(problem for problem in problems if problem.place not in explained)])
         # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
-        names = (problem.place for problem in problems if problem.place in GATE_ARGUMENT_SPEC)
-        defaults = {name: GATE_ARGUMENT_SPEC[name].get("default") for name in names}
+        places, specs, defaults = {problem.place for problem in problems}, dict(GATE_ARGUMENT_SPEC), {}
+        for name, spec in GATE_ARGUMENT_SPEC.items():
+            if places.intersection([name, *spec.get("aliases", ())]):
+                specs[name], defaults[name] = {"type": "raw", "aliases": spec.get("aliases", [])}, spec.get("default")
         dummy, params = self.validate_argument_spec(
-            {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
-            required_one_of=[("src", "definition", "chart", "drain", "survive")],
+            specs,
+            required_one_of=[("src", "definition", "template", "chart", "drain", "survive")],
             required_by={"node_swap": "node_memory"},
         )
-        return {**plain(params), **defaults}, problems
+        params = {**plain(params), **defaults}
+        values = [] if params["values"] is None else params["values"]
+        params["values"] = check_type_list(values) if isinstance(values, (list, str)) else [values]
+        return params, problems
 
     def _run_gate(
         self, params: dict[str, Any], problems: list[Problem], detail: Detail, task_vars: dict[str, Any]
     ) -> GateRun:
-        params = TaskPaths(self._task.get_search_path(), self._loader.get_basedir()).resolve(params)
+        params = self._paths().resolve(params)
         if links := list(escaping_links(params)):
             raise InputError([*problems, *links])
-        options = GateOptions.from_params(params)._replace(infers_namespace="namespace" not in self._task.args)
+        try:
+            templates = [] if params["template"] is None else render_templates(self, params["template"])
+        except InputError as error:
+            raise InputError([*problems, *error.problems]) from None
         with task_environment(self) as variables:
+            is_open = params["live"] is None and not (params["snapshot"] or params["cluster_objects"])
+            if params["state"] == GATED and is_open and task_means_a_cluster(self, variables):
+                params["live"] = True
+            options = GateOptions.from_params(params)
+            options = options._replace(
+                manifests=options.manifests._replace(templates=templates),
+                infers_namespace="namespace" not in self._task.args,
+            )
             if not options.cluster.live and options.state == GATED:
                 return run_gate(options, problems=problems, detail=detail)
             from ..plugin_utils._gate.apply.writes import send  # An offline check saves this slow import.
@@ -117,6 +145,9 @@ class ActionModule(ActionBase):
             with task_cluster(self, task_vars, params, variables) as (client, access, _proxy):
                 sender = partial(send, client)
                 return run_gate(options.with_access(access), sender, bool(self._task.check_mode), problems, detail)
+
+    def _paths(self) -> TaskPaths:
+        return TaskPaths(self._task.get_search_path(), self._loader.get_basedir())
 
     def _show(self, report: str) -> None:
         if not self._task.no_log:

@@ -30,6 +30,16 @@ options:
     required: true
   definition:
     aliases: [resource_definition]
+  template:
+    description:
+      - Jinja templates of manifests, as in M(kubernetes.core.k8s). Takes a path, a mapping, or a list of both.
+      - The lookup P(ansible.builtin.template#lookup) finds and renders each file, with the variables of the task.
+      - A mapping has C(path), and any of C(variable_start_string), C(variable_end_string), C(block_start_string),
+        C(block_end_string), C(comment_start_string), C(comment_end_string), C(trim_blocks), C(lstrip_blocks) and
+        C(newline_sequence).
+      - A finding names its template, and the number of its line in the rendered text. No report quotes that line.
+    type: raw
+    version_added: 0.11.0
   policy:
     description: Path of a policy file, or its content.
     type: raw
@@ -49,6 +59,8 @@ options:
     description:
       - Which of the large values to return. All other values are always returned, and reports have all of them.
       - With thousands of objects, Ansible needs seconds to copy them, so list only those that you use.
+      - Ansible prints all values of a failed task. So if you do not set this option, a failed task returns only
+        V(findings) of the large values.
     type: list
     elements: str
     choices: [eviction, findings, objects, placements, pods, rollouts, survival]
@@ -115,9 +127,10 @@ options:
       - Requires O(state=gated), because only Helm can install a chart.
     type: path
   values:
-    description: Values files of O(chart). Later files win.
-    type: list
-    elements: path
+    description:
+      - Values of O(chart). Takes a mapping, as M(kubernetes.core.helm) does, or a list of values files and mappings.
+      - Later entries win. List the files before the mappings.
+    type: raw
     default: []
   set_values:
     description: Values of O(chart) as for C(helm --set), such as V(image.tag=1.2). They win over O(values).
@@ -246,6 +259,8 @@ notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
   - The task's C(environment) can select the cluster, with E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG). C(become) and the
     C(module_defaults) of kubernetes.core cannot, so with these the task must name its cluster.
+  - With O(state=gated), a cluster in the task's C(environment) counts like O(kubeconfig). The variables of your shell
+    never make a check connect. O(live=false) checks without any cluster.
   - As in M(ansible.builtin.copy), a relative input comes from the role's C(files), or from the playbook's directory.
     O(report) and O(chart_cache) start at the playbook's directory.
   - To apply, you need the verbs C(get), C(list), C(patch) and C(create) on the objects.
@@ -257,6 +272,7 @@ notes:
   - The dry run tests objects of a new namespace in V(default), and notes other new dependencies as V(not-asked).
   - If the API server does not see a new dependency yet, the module tries up to ten times and notes V(seen-late).
   - If an object is rejected despite the dry run, the module stops after the current stage. See RV(applied).
+  - Each item of a C(loop) is checked alone. A task that only checks warns about that, if it has a cluster or a report.
   - The data of Secrets is never shown.
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -285,6 +301,15 @@ EXAMPLES = r"""
     report:
       - build/gate.html
       - {format: sarif, path: build/gate.sarif.json}
+
+- name: Check the templates that later tasks apply
+  quorum.kube.manifest:
+    template: [web.yml.j2, db.yml.j2]
+    namespace: shop
+    state: gated
+  when: kubeconfig is defined
+  environment:
+    K8S_AUTH_KUBECONFIG: "{{ kubeconfig }}"
 
 - name: Check the release, apply it, and wait for the rollout
   quorum.kube.manifest:
@@ -363,6 +388,7 @@ findings:
       type: str
     source:
       description: The C(file) and C(line) to edit. For a built object, that is its template, patch or base.
+        For a file of O(template), C(rendered) is true, and the line is that of the rendered text.
       type: dict
 checked_alone:
   description: How many C(releases), and C(groups) of releases of one root, were placed without the pods of the others.
@@ -398,27 +424,27 @@ summary:
            schedulable: {"yes": 3, "no": 1, "unknown": 0, "waiting": 0}}
 objects:
   description: As in M(quorum.kube.affinity_info).
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
 pods:
   description: As in M(quorum.kube.pod_qos_info). With a cluster, C(running) of C(wanted) pods are predicted to run.
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
 placements:
   description: The C(results) of M(quorum.kube.schedule_info). Empty without a cluster or a snapshot.
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
 survival:
   description: As in M(quorum.kube.schedule_info).
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
 rollouts:
   description: As in M(quorum.kube.schedule_info).
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
 drain:
@@ -462,7 +488,7 @@ nodes:
   elements: str
 eviction:
   description: For each C(node), the C(order) in which the kubelet evicts its known pods under memory pressure.
-  returned: if the options are valid and O(return_values) lists it
+  returned: if O(return_values) lists it; for a failed task, you must set that option
   type: list
   elements: dict
   sample: [{node: node-1, order: [{namespace: shop, name: web-0, reason: has no limit and requests 1Gi; priority 0}]}]

@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import json
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -77,7 +78,7 @@ def test_the_environment_selects_the_cluster_for_all_steps(clusters: Clusters, t
     name = variable.lower().replace("_", "-")
     fits, misfits, later = on_node(name, "other"), on_node("misfit", "default"), on_node(f"{name}-later", "default")
     waits = task(fits, wait=True, wait_timeout=0)
-    tasks = [{**waits, "ignore_errors": True}, {**task(misfits), "ignore_errors": True}, task(misfits, state="gated")]
+    tasks = [{**waits, "ignore_errors": True}, {**task(misfits), "ignore_errors": True}]
 
     code, output = play(
         clusters,
@@ -92,7 +93,35 @@ def test_the_environment_selects_the_cluster_for_all_steps(clusters: Clusters, t
     assert "it was deleted" not in output
     results = [line.rstrip(")").rpartition("server ") for line in output.splitlines() if line.startswith("gate: ")]
     other, default = clusters.other.client.address, clusters.default.client.address
-    assert [other, other, "", default] == [url if found else "" for _counts, found, url in results]
+    assert [other, other, default] == [url for _counts, _found, url in results]
+
+
+def test_a_check_uses_the_cluster_that_its_task_names(clusters: Clusters, tmp_path: Path) -> None:
+    """Only the cluster of the shell has the node, and a check without a cluster does not look for it."""
+    manifest, kubeconfig = on_node("checked", "default"), str(clusters.other.kubeconfig)
+    environment = {"environment": {"K8S_AUTH_KUBECONFIG": kubeconfig}}
+    defaults = {"module_defaults": {"group/kubernetes.core.k8s": {"kubeconfig": kubeconfig}}}
+    snapshot = {"snapshot": [str(write(tmp_path / "cluster.json", node("saved")))]}
+    cases: list[tuple[Manifest, Manifest, str]] = [
+        (environment, {}, "['other']"),
+        ({"environment": {"KUBECONFIG": kubeconfig}}, {}, "['other']"),
+        (defaults, {}, "module_defaults"),
+        ({**environment, **defaults}, {}, "['other']"),
+        (defaults, {"kubeconfig": kubeconfig}, "['other']"),
+        ({**environment, **defaults}, {"live": False}, "[]"),
+        ({**environment, **defaults}, snapshot, "['saved']"),
+        (defaults, {"cluster_objects": [node("inline")]}, "['inline']"),
+        ({"become": True, "environment": {"LANG": "C.UTF-8"}}, {}, "[]"),
+    ]
+    tasks: list[Manifest] = []
+    for keywords, options, _expected in cases:
+        tasks.append({**task(manifest, state="gated", **options), **keywords, "register": "gate", "failed_when": False})
+        tasks.append({"debug": {"msg": "used {{ gate.nodes if 'nodes' in gate else gate.problems[0].place }}"}})
+
+    _code, output = play(clusters, tmp_path, {"tasks": tasks})
+
+    assert [expected for *_task, expected in cases] == re.findall(r'"msg": "used (.*)"', output), output
+    assert 4 + 2 == output.count("gate: rejected")
 
 
 def test_the_environment_of_one_item_does_not_reach_the_next(clusters: Clusters, tmp_path: Path) -> None:
@@ -131,7 +160,7 @@ def test_a_task_that_names_its_cluster_or_needs_none_is_not_refused(clusters: Cl
     code, output = play(
         clusters,
         tmp_path,
-        {**both, "tasks": [task(manifest, **other), task(manifest, state="gated")]},
+        {**both, "tasks": [task(manifest, **other), task(manifest, state="gated", live=False)]},
         {**harmless, "tasks": [task(manifest, state="absent")]},
     )
 

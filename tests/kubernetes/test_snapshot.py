@@ -51,10 +51,9 @@ def test_a_snapshot_gives_the_results_of_the_live_cluster(plane: ControlPlane, t
         assert not path.exists()
         saved = tasks.run("quorum.kube.snapshot", access(plane, path=str(path)))
         again = tasks.run("quorum.kube.snapshot", access(plane, path=str(path)))
-        live = tasks.run("quorum.kube.manifest", access(plane, definition=manifests, state="gated"))
-        offline = tasks.run(
-            "quorum.kube.manifest", {"definition": manifests, "snapshot": [str(path)], "state": "gated"}
-        )
+        options = {"definition": manifests, "state": "gated", "return_values": ["findings", "placements", "pods"]}
+        live = tasks.run("quorum.kube.manifest", access(plane, **options))
+        offline = tasks.run("quorum.kube.manifest", {**options, "snapshot": [str(path)]})
 
     assert (True, True, False) == (checked["changed"], saved["changed"], again["changed"])
     assert (len(faults.NODES), 1, plane.version) == (saved["counts"]["Node"], saved["counts"]["Pod"], saved["version"])

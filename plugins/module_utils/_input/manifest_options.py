@@ -15,7 +15,7 @@ from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.template_paths import parse_template_paths
 from .._kube.api.versions import FeatureGates, default_feature_gates, parse_feature_gates
 from .._kube.api.workloads import TemplatePaths, is_workload
-from .manifests import FileFilter, ObjectFilter, load
+from .manifests import FileFilter, ObjectFilter, RenderedTemplate, load
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "src": {"type": "list", "elements": "path", "default": []},
@@ -38,7 +38,7 @@ class ManifestInput(NamedTuple):
 
 
 class ManifestOptions(NamedTuple):
-    """The values of `ARGUMENT_SPEC`."""
+    """The values of `ARGUMENT_SPEC`. Only the action `manifest` has `templates`."""
 
     src: Sequence[str]
     definition: Any
@@ -46,10 +46,11 @@ class ManifestOptions(NamedTuple):
     kubernetes_version: Optional[str]
     feature_gates: Optional[Mapping[str, Any]]
     pod_template_paths: Optional[Mapping[str, Any]]
+    templates: Sequence[RenderedTemplate] = ()
 
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> ManifestOptions:
-        return cls._make(params[name] for name in cls._fields)
+        return cls(**{name: params[name] for name in ARGUMENT_SPEC})
 
     def read(
         self, include: ObjectFilter, processes: int = 1, select: FileFilter = list, keeps_duplicates: bool = False
@@ -70,6 +71,7 @@ class ManifestOptions(NamedTuple):
                 processes,
                 select,
                 keeps_duplicates,
+                self.templates,
             ),
             Documents([], [], {}),
         )

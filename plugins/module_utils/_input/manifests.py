@@ -13,13 +13,14 @@ import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
-from typing import Any, BinaryIO, Optional
+from typing import Any, BinaryIO, NamedTuple, Optional
 
 from .._base.errors import InputError, Problem
 from .._kube.api.documents import DEFINITION, STDIN, Document, Documents, HelmSource
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
 from .._kube.api.workloads import flatten_list
+from .._kube_api.path_options import CONTENT
 from . import yaml_text
 from .processes import parallel_map
 from .text import BYTES_PER_PROCESS, parse_json_line, parse_manifests
@@ -38,6 +39,13 @@ class StandardInput(bytes):
     """A `definition` that was read from standard input."""
 
 
+class RenderedTemplate(NamedTuple):
+    """A template's file, and its output in one of the forms of `definition`."""
+
+    file: str
+    content: Any
+
+
 def source_name(definition: Any) -> str:
     """Return what stands in place of a file name for the objects of a `definition`."""
     return STDIN if isinstance(definition, StandardInput) else DEFINITION
@@ -50,16 +58,18 @@ def load(
     processes: int = 1,
     select: FileFilter = list,
     keeps_duplicates: bool = False,
+    templates: Iterable[RenderedTemplate] = (),
 ) -> Documents:
-    """Load files, directories and globs, then `definition` (text, a mapping, or a list of both), and flatten Lists.
+    """Load files, directories and globs, then `definition` (text, a mapping, or a list of both), then `templates`.
 
-    Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`. A large input is
-    parsed by up to `processes` processes. `select` chooses among the files of `src`.
+    Lists are flattened. Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`.
+    A large input is parsed by up to `processes` processes. `select` chooses among the files of `src`.
     An object that has a key twice is unreadable. With `keeps_duplicates`, it gets the later value, as in kubectl, and
     the caller must report its `duplicate_keys`.
     """
     result = Documents([], [], {})
-    for document in _documents(select(_files(src)), definition, result.unreadable, processes, keeps_duplicates):
+    inline = [(source_name(definition), definition), *templates]
+    for document in _documents(select(_files(src)), inline, result.unreadable, processes, keeps_duplicates):
         if include is None or include(document.value):
             result.documents.append(document)
         else:
@@ -71,19 +81,20 @@ def load(
 def load_interned(src: Iterable[str]) -> Documents:
     """Load a cluster snapshot, and store equal fields of its objects only once."""
     result, interner = Documents([], [], {}), Interner()
-    for document in _documents(_files(src), None, result.unreadable):
+    for document in _documents(_files(src), [], result.unreadable):
         result.documents.append(document._replace(value=interner.intern(document.value)))
     return result
 
 
 def _documents(
     files: list[str],
-    definition: Any,
+    inline: Iterable[tuple[str, Any]],
     unreadable: list[dict[str, Any]],
     processes: int = 1,
     keeps_duplicates: bool = False,
 ) -> Iterator[Document]:
-    sources = [*_read_all(files, processes), (source_name(definition), _parse_definition(definition, processes))]
+    sources = _read_all(files, processes)
+    sources += ((name, _parse_definition(content, processes)) for name, content in inline)
     spare = yaml_text.SPARE_BYTES
 
     def limited(document: ParsedDocument) -> ParsedDocument:
@@ -155,8 +166,13 @@ def _parse_definition(definition: Any, processes: int) -> Iterator[ParsedDocumen
         )
         return
     documents: list[ParsedDocument] = []
-    for value in definition if isinstance(definition, list) else [definition]:
-        documents += _parse_definition(value, processes) if isinstance(value, str) else [ParsedDocument(1, None, value)]
+    for index, value in enumerate(definition if isinstance(definition, list) else [definition]):
+        if not isinstance(value, str):
+            documents.append(ParsedDocument(1, None, value))
+            continue
+        for document in _parse_definition(value, processes):  # Each text counts its lines from 1.
+            message = f"{DEFINITION}[{index}]: {document.message}" if document.message else ""
+            documents.append(document._replace(message=message))
     for number, document in enumerate(documents, start=1):
         yield document._replace(number=number)
 
@@ -210,6 +226,8 @@ def _files(src: Iterable[str]) -> list[str]:
     distinct: dict[str, None] = {}
     for index, path in enumerate(src):
         files = list(files_at(os.path.expanduser(path)))
+        if not files and CONTENT.search(path):  # Ansible has split it at its commas, so quote none of the paths.
+            raise InputError([Problem("src", "text that looks like the content of a file", "a path")])
         if not files:
             expected = f"a file, a directory with {', '.join(SUFFIXES)} files, or a glob that matches files"
             found = "contains no manifests" if os.path.isdir(path) else "matches no file"

@@ -134,7 +134,7 @@ def _read_config(config: Any) -> Optional[Mapping[str, Any]]:
             raise InputError(problems)
         config = {"apiVersion": "", **documents[0].value}  # Only a mapping may leave it out.
     if not isinstance(config, Mapping):
-        raise InputError([Problem("scheduler_config", str(config), "a mapping or the path of a file")])
+        raise InputError([Problem("scheduler_config", f"a {type(config).__name__}", "a mapping or the path of a file")])
     return config
 
 

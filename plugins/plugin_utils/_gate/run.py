@@ -152,10 +152,14 @@ def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> 
     definition = options.manifests.definition
     text = decode(definition) if isinstance(definition, bytes) else definition
     inline = {source_name(definition): text} if isinstance(text, str) else {}
+    rendered = {file: content if isinstance(content, str) else "" for file, content in options.manifests.templates}
     findings = brief_candidates(result) if detail is Detail.BRIEF else result.findings
-    return result._replace(
-        excerpts=find_excerpts(findings, inline, detail in (Detail.TEXT, Detail.PAGE), options.processes)
-    )
+    of_files = [finding for finding in findings if finding.object.file not in rendered]
+    excerpts = find_excerpts(of_files, inline, detail in (Detail.TEXT, Detail.PAGE), options.processes)
+    # Any rendered line can have the value of a vault, so a template's finding gets only the number of its line.
+    of_templates = [finding for finding in findings if finding.object.file in rendered]
+    excerpts.update(find_excerpts(of_templates, rendered, with_text=False))
+    return result._replace(excerpts=excerpts, rendered_files=frozenset(rendered))
 
 
 def _server(options: GateOptions) -> str:

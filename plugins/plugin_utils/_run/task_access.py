@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from ...module_utils._kube_api.client import Client
 
 _NAME_IT = "kubeconfig or host in this task, or K8S_AUTH_KUBECONFIG in its environment"
+_OR_NONE = "; or live: false, to check without a cluster"
 _SELECTORS = {"context", "host", "kubeconfig"}
 _CORE_DEFAULTS = ("group/ansible.builtin.k8s", "group/kubernetes.core.", "kubernetes.core.")
 
@@ -71,17 +72,31 @@ def task_environment(action: ActionBase) -> Iterator[dict[str, str]]:
         os.environ.update(previous)
 
 
+def task_means_a_cluster(action: ActionBase, variables: Mapping[str, str]) -> bool:
+    """Return whether the task's `environment` or the defaults of kubernetes.core select a cluster, not the shell."""
+    names = ["KUBECONFIG", *(f"K8S_AUTH_{name.upper()}" for name in _SELECTORS)]
+    return any(map(variables.get, names)) or any(_core_selectors(action))
+
+
 def ambiguous_cluster(action: ActionBase, params: Mapping[str, Any], variables: Mapping[str, str]) -> Iterator[Problem]:
     """Yield a problem if the task names no cluster, and the play may mean another one than the controller's default."""
     named = {name for name in _SELECTORS if params[name] or variables.get(f"K8S_AUTH_{name.upper()}")}
     if "host" in named or "kubeconfig" in named or variables.get("KUBECONFIG"):
         return
+    expected = _NAME_IT + (_OR_NONE if params["state"] == "gated" and params["dry_run"] != "server" else "")
     if action._connection.become:
-        yield Problem("become", "the gate runs as the user of Ansible, not with the other user's kubeconfig", _NAME_IT)
+        yield Problem("become", "the gate runs as the user of Ansible, not with the other user's kubeconfig", expected)
+    for target, selectors in _core_selectors(action):
+        if found := selectors - named:
+            yield Problem("module_defaults", f"{max(found)} is set for {target}, but not for this module", expected)
+
+
+def _core_selectors(action: ActionBase) -> Iterator[tuple[str, set[str]]]:
+    """Yield each entry of `module_defaults` that selects a cluster for kubernetes.core, with the options that do."""
     defaults = {target: options for entry in action._task.module_defaults or () for target, options in entry.items()}
     for target, options in defaults.items():
-        if target.startswith(_CORE_DEFAULTS) and (found := _names_set(action, options) & (_SELECTORS - named)):
-            yield Problem("module_defaults", f"{max(found)} is set for {target}, but not for this module", _NAME_IT)
+        if target.startswith(_CORE_DEFAULTS) and (selectors := _names_set(action, options) & _SELECTORS):
+            yield target, selectors
 
 
 def _names_set(action: ActionBase, options: Any) -> set[str]:

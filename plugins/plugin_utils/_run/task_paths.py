@@ -7,15 +7,23 @@ from __future__ import annotations
 
 import glob
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
+
+from ...module_utils._base.errors import Problem
+from ...module_utils._kube.api.objects import items
+from ...module_utils._kube_api.path_options import CONTENT
 
 _OWN_PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 _INPUTS = (
     *("baseline", "ca_cert", "chart", "client_cert", "client_key", "config", "crds", "policy", "scheduler_config"),
     *("snapshot", "src", "values"),
 )
+_FOR_CONTENT = {
+    "src": "a path; pass the text of manifests as definition",
+    **dict.fromkeys(("policy", "scheduler_config", "values"), "a path, or a mapping from the filter from_yaml"),
+}
 
 
 class TaskPaths:
@@ -48,6 +56,13 @@ class TaskPaths:
     def output(self, path: str) -> str:
         """Return a path in the directory of the playbook."""
         return os.path.join(self._directories[-1], path) if path and not path.startswith("~") else path
+
+    def content_problems(self, arguments: Mapping[str, Any]) -> Iterator[Problem]:
+        """Yield a problem for each option that has the content of a file. An error about that path would quote it."""
+        for name in (*_INPUTS, "template"):
+            given = (entry for entry in items(arguments.get(name)) or [arguments.get(name)] if isinstance(entry, str))
+            if any(CONTENT.search(text) and not os.path.lexists(self.input(text)) for text in given):
+                yield Problem(name, "text that looks like the content of a file", _FOR_CONTENT.get(name, "a path"))
 
     def resolve(self, params: Mapping[str, Any]) -> dict[str, Any]:
         """Return the options of `manifest` with the paths found, except `kubeconfig`. Inline content stays."""

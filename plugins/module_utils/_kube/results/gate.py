@@ -155,6 +155,7 @@ class GateResult(NamedTuple):
     without_cluster: Sequence[Subject] = ()  # the owner of each pod template for which the gate had no nodes
     dry_run_option: str = ""  # the option for a server-side dry run, unless the gate has sent one
     checked_alone: CheckedAlone = CheckedAlone()
+    rendered_files: frozenset[str] = frozenset()  # Jinja templates. Their lines are those of the rendered text.
 
     @property
     def has_errors(self) -> bool:
@@ -291,6 +292,8 @@ class GateResult(NamedTuple):
         excerpt, source = self.excerpts.get(finding), finding.source or self.place_of(finding)
         lines = excerpt._asdict() if excerpt else None
         entry = {**finding.as_dict(), "lines": lines, "release": finding.release, "source": source._asdict()}
+        if source.file in self.rendered_files:
+            entry["source"]["rendered"] = True
         return {**entry, "template": finding.template._asdict()} if finding.template else entry
 
 

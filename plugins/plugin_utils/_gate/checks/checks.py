@@ -211,7 +211,7 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
     options = request.options
     cluster = options.cluster._replace(snapshot=[], cluster_objects=case.cluster, live=False)
     case_options = options._replace(
-        manifests=options.manifests._replace(src=[], definition=case.objects),
+        manifests=options.manifests._replace(src=[], definition=case.objects, templates=()),
         cluster=cluster if case.cluster else cluster._replace(snapshot_complete=False, scheduler_config=None),
         schedule=options.schedule if case.cluster else ScheduleOptions(),
         baseline=None,

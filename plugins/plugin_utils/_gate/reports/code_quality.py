@@ -18,7 +18,7 @@ from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
 from ....module_utils._kube.results.gate import GateResult
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from .releases import by_source_line
-from .wording import for_reviewers, one_paragraph
+from .wording import for_reviewers, one_paragraph, rendered_note
 
 _SEVERITIES = {ERROR: "blocker", WARNING: "minor", NOTE: "info"}
 
@@ -36,10 +36,11 @@ def render(result: GateResult) -> str:
         # GitLab shows one issue per fingerprint. Without the line, it survives edits elsewhere in the file.
         identity = finding.rule, finding.object.title, path, finding.field
         seen[identity] += 1
+        text = one_paragraph(finding, releases) + rendered_note(result, original)
         issue = {
             "type": "issue",
             "check_name": finding.rule,
-            "description": ("incomplete: " if is_gap else "") + one_paragraph(finding, releases),
+            "description": ("incomplete: " if is_gap else "") + text,
             "severity": "major" if is_gap else _SEVERITIES[finding.severity],
             "fingerprint": hashlib.sha256(json.dumps([*identity, seen[identity]]).encode()).hexdigest()[:32],
             "location": {"path": path, "lines": {"begin": line or 1}},

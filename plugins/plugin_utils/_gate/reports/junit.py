@@ -11,6 +11,7 @@ from xml.sax.saxutils import escape, quoteattr
 from ....module_utils._base.log_text import one_line
 from ....module_utils._kube.api.findings import ERROR, Finding
 from ....module_utils._kube.results.gate import GateResult
+from .wording import shown_place
 
 
 def render(result: GateResult) -> str:
@@ -67,7 +68,7 @@ def _case_body(result: GateResult, findings: list[Finding]) -> Iterator[str]:
 def _describe(result: GateResult, findings: Iterable[Finding]) -> str:
     lines = []
     for finding in findings:
-        file, line = result.place_of(finding)
+        file, line = shown_place(result, finding)
         parts = (f"{file}:{line}" if line else file or "(no file)", finding.severity, finding.rule, finding.field)
         lines.append(": ".join([*filter(None, parts), finding.message]))
         if finding.fix:

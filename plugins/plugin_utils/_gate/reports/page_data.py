@@ -24,7 +24,7 @@ from .groups import ranked_groups, statement
 from .limits import limits, unchecked_template_lines
 from .placement import Cell, PodRow, pod_rows
 from .releases import by_source_line, proposal, repeats_workloads
-from .wording import gap_texts, policy_test_counts, unchecked_count
+from .wording import gap_texts, policy_test_counts, shown_place, unchecked_count
 
 CLASSES = ("BestEffort", "Burstable", "Guaranteed")
 OUTCOMES = ("yes", "no", "unknown", "waiting", "")
@@ -135,7 +135,7 @@ class _Packer:
         groups = {finding: number for number, group in enumerate(ranked_groups(shared)) for finding in group}
         for finding, releases in list(shared.items())[:MAX_FINDINGS]:
             subject, waiver, excerpt = finding.object, finding.waived, result.excerpts.get(finding)
-            file, line = result.place_of(finding)
+            file, line = shown_place(result, finding)
             template = finding.template
             excerpt = excerpt if template or (file, line) == (subject.file, result.line_of(finding)) else None
             lines = excerpt.text if excerpt and characters <= MAX_EXCERPT_CHARACTERS else []

@@ -23,7 +23,7 @@ from ....module_utils._kube.lint.framework.rule import TRAP
 from ....module_utils._kube.results.gate import GateResult
 from ..policy.model import DRAIN_RULES, INPUT_RULES, SCHEDULING_RULES
 from .releases import by_source_line
-from .wording import for_reviewers, incompleteness
+from .wording import for_reviewers, incompleteness, rendered_note
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 _HELP_PAGES = {
@@ -48,7 +48,7 @@ def render(result: GateResult) -> str:
         "columnKind": "unicodeCodePoints",
         "invocations": [_invocation(result)],
         "results": [
-            _result(finding, rules.index(finding.rule), result.place_of(finding))
+            _result(finding, rules.index(finding.rule), result.place_of(finding), rendered_note(result, finding))
             for finding in by_source_line(result.findings)
         ],
         "properties": {"kubernetesRelease": result.version},
@@ -79,8 +79,9 @@ def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
     }
 
 
-def _result(finding: Finding, rule_index: int, place: Place) -> dict[str, Any]:
+def _result(finding: Finding, rule_index: int, place: Place, note: str) -> dict[str, Any]:
     subject, shown = finding.object, for_reviewers(finding)
+    fix = f" Fix: {finding.fix}" if finding.fix else ""
     # Without the line, so that the fingerprint survives edits elsewhere in the file.
     parts = [finding.rule, subject.title, subject.file, finding.field, *filter(None, [finding.release])]
     identity = "\n".join(parts).encode(errors="backslashreplace")
@@ -88,7 +89,7 @@ def _result(finding: Finding, rule_index: int, place: Place) -> dict[str, Any]:
         "ruleId": finding.rule,
         "ruleIndex": rule_index,
         "level": shown.severity,
-        "message": {"text": f"{subject.title}: {shown.message}" + (f" Fix: {finding.fix}" if finding.fix else "")},
+        "message": {"text": f"{subject.title}: {shown.message}{fix}{note}"},
         "locations": [_location(finding, place)],
         "partialFingerprints": {"finding/v1": hashlib.sha256(identity).hexdigest()[:32]},
         "properties": {"certainty": finding.certainty, "field": finding.field},

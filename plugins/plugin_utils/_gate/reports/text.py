@@ -33,6 +33,7 @@ from .wording import (
     policy_test_counts,
     release_status,
     room_limit,
+    shown_place,
 )
 from .workloads import explain_class, where_pods_run
 
@@ -210,7 +211,7 @@ class _Report(NamedTuple):
         """Return the first of some equal findings in one line: its place, its object, the fault, and its release."""
         finding, (release, *others) = group[0], self.shared[group[0]]
         label = "waived" if finding.is_waived else finding.severity
-        file, line = self.result.place_of(finding)
+        file, line = shown_place(self.result, finding)
         place = one_line(os.path.normpath(file)) + (f":{line}" if line else "")
         fault = _sentence(": ".join(filter(None, [short_field(finding), statement(finding)])), finding.fix)
         details = [finding.rule]
@@ -336,8 +337,8 @@ class _Report(NamedTuple):
         yield self._paint(_STATUS_STYLES[result.status], f"gate: {release_status(result)}") + f" ({counts})"
 
     def _file(self, finding: Finding) -> str:
-        file = self.result.place_of(finding).file
-        return f"{file}, from {finding.source.file}" if finding.source and finding.source.file != file else file
+        file, shown = self.result.place_of(finding).file, shown_place(self.result, finding).file
+        return f"{shown}, from {finding.source.file}" if finding.source and finding.source.file != file else shown
 
     def _object(self, subject: Subject, file: str, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
         yield self._heading(_title(subject), one_line(file), "")

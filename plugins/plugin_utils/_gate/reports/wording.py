@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from ....module_utils._base.text import plural
-from ....module_utils._kube.api.findings import CEL, PODS, SEVERITIES, WARNING, Finding
+from ....module_utils._kube.api.findings import CEL, PODS, SEVERITIES, WARNING, Finding, Place
 from ....module_utils._kube.results.gate import ABSENT, DrainSummary, Gap, GateResult, Summary
 from .groups import statement
 from .releases import some_names
@@ -23,6 +23,18 @@ def one_paragraph(finding: Finding, releases: Sequence[str] = ()) -> str:
     elif finding.release and finding.source:
         text += f" (release {finding.release})"
     return f"{text.removesuffix('.')}. Fix: {finding.fix}" if finding.fix else text
+
+
+def shown_place(result: GateResult, finding: Finding) -> Place:
+    """Return the place of a finding for a reader. Lines shift when Jinja renders a template, so its name says so."""
+    file, line = result.place_of(finding)
+    return Place(f"{file} (rendered text)" if line and file in result.rendered_files else file, line)
+
+
+def rendered_note(result: GateResult, finding: Finding) -> str:
+    """Return what a comment in a review adds if the line is not that of the file, or else ""."""
+    file, line = result.place_of(finding)
+    return f" (line {line} of the rendered text)" if line and file in result.rendered_files else ""
 
 
 def finding_counts(summary: Summary) -> str:

@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from os.path import exists, expanduser, isdir, isfile, realpath
+from pathlib import Path
 
 from ....module_utils._base.errors import Problem
+from ....module_utils._input.manifests import files_at
 from ....module_utils._kube.results.gate import GATED
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.validation.service_network import families_of_cluster
+from ..._values.type_names import type_name
 from ..releases.files import CHART_FILE, Selection, git_root, is_below
 from .options import GateOptions
 
@@ -46,8 +49,30 @@ def chart_problems(options: GateOptions) -> Iterator[Problem]:
         yield Problem("chart", f"state is {options.state}", "gated, because only Helm can install a chart")
     if options.chart and not any(map(isfile, (expanduser(options.chart), expanduser(f"{options.chart}/{CHART_FILE}")))):
         yield Problem("chart", f"{options.chart} is not a chart", f"a directory with {CHART_FILE}, or an archive")
-    for file in (each for each in options.values if not exists(expanduser(each))):
-        yield Problem("values", f"{file} does not exist", "a values file")
+    follows_mapping = False
+    for index, entry in enumerate(options.values):
+        if isinstance(entry, Mapping):
+            follows_mapping = True
+        elif not isinstance(entry, str):
+            yield Problem(f"values[{index}]", type_name(entry), "a values file or a mapping")
+        elif not exists(expanduser(entry)):
+            yield Problem("values", f"{entry} does not exist", "a values file")
+        elif follows_mapping:
+            yield Problem(f"values[{index}]", "a file after a mapping", "the files first, because the mappings win")
+
+
+def unrendered_problems(options: GateOptions, selection: Selection) -> Iterator[Problem]:
+    """Yield one problem if `src` names Jinja templates, or a directory that has nothing else."""
+    templates: list[str] = []
+    for path in map(expanduser, options.manifests.src):
+        if not isdir(path):
+            templates += (file for file in files_at(path) if file.endswith(".j2"))
+        elif not any(files_at(path)):
+            templates += sorted(map(str, Path(path).rglob("*.j2")))
+    if templates := [file for file in templates if not selection.is_excluded(file)]:
+        found = f"and {len(templates) - 1} more are Jinja templates" if templates[1:] else "is a Jinja template"
+        expected = "manifests; to check templates, use the option template of quorum.kube.manifest in a play"
+        yield Problem("src", f"{templates[0]} {found}", expected)
 
 
 def method_problems(options: GateOptions) -> Iterator[Problem]:

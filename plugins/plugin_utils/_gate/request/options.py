@@ -71,7 +71,8 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "service_subnet": {"type": "str"},
     "set_values": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
-    "values": {"type": "list", "elements": "path", "default": []},
+    "template": {"type": "raw"},
+    "values": {"type": "raw", "default": []},
     "wait": {"type": "bool", "default": True},
 }
 
@@ -110,7 +111,7 @@ class GateOptions(NamedTuple):
     service_subnet: str | None
     set_values: Sequence[str]
     state: str
-    values: Sequence[str]
+    values: Sequence[str | Mapping[str, Any]]
     wait: bool
     wait_sleep: int
     wait_timeout: int
@@ -123,7 +124,19 @@ class GateOptions(NamedTuple):
     @property
     def has_manifests(self) -> bool:
         """Whether an option names manifests or a chart."""
-        return bool(self.manifests.src or self.chart) or self.manifests.definition is not None
+        return (
+            bool(self.manifests.src or self.manifests.templates or self.chart) or self.manifests.definition is not None
+        )
+
+    @property
+    def values_files(self) -> list[str]:
+        """The paths among the `values`."""
+        return [entry for entry in self.values if isinstance(entry, str)]
+
+    @property
+    def template_files(self) -> list[str]:
+        """The files that the option `template` has rendered."""
+        return [template.file for template in self.manifests.templates]
 
     @property
     def asks_for_capacity(self) -> bool:

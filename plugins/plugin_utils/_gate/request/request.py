@@ -54,6 +54,7 @@ from .option_problems import (
     method_problems,
     subnet_problems,
     subnet_warnings,
+    unrendered_problems,
 )
 from .options import GateOptions
 from .report_files import ReportFile, parse_reports
@@ -128,7 +129,8 @@ class Request(NamedTuple):
     @property
     def is_final(self) -> bool:
         """Whether no unknown kustomization can complete the manifests."""
-        return self.options.state != GATED or self.options.kustomize or self.is_built
+        only_templates = bool(self.options.manifests.templates) and not self.options.manifests.src
+        return self.options.state != GATED or self.options.kustomize or self.is_built or only_templates
 
 
 def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Request:
@@ -151,6 +153,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     other_inputs += filter(None, [options.chart_cache, configuration.file])
     exclude = [*options.exclude, *configuration.exclude]
     selection = Selection(options.manifests.src, options.listed_directories, exclude, other_inputs)
+    selection.named.update(options.template_files)
     manifests, has_releases, excluded = collector.collect(
         lambda: _read_manifests(options, cluster, selection, budget, configuration), _Manifests()
     )
@@ -285,10 +288,11 @@ def _checkouts(request: Request, chart: Chart | None) -> list[str]:
 def _named_chart(options: GateOptions) -> Chart | None:
     if not options.chart:
         return None
-    files = [abspath(expanduser(file)) for file in options.values]
+    files = [abspath(expanduser(file)) for file in options.values_files]
+    values = [entry for entry in options.values if not isinstance(entry, str)]
     arguments = [f"--set={value}" for value in options.set_values]
     name = options.release_name or RELEASE_NAME
-    return Chart(abspath(expanduser(options.chart)), name, files, arguments=arguments, is_named=True)
+    return Chart(abspath(expanduser(options.chart)), name, files, values, arguments, is_named=True)
 
 
 def _new_namespace(manifests: ManifestInput, snapshot: Snapshot) -> list[Document]:
@@ -361,12 +365,14 @@ def _read_manifests(
     configuration: Configuration,
 ) -> _Manifests:
     """To apply them, all files must be the manifests of one release."""
+    if unrendered := list(unrendered_problems(options, selection)):
+        raise InputError(unrendered)
     source = options.manifests
     if cluster and not source.kubernetes_version:
         source = source._replace(kubernetes_version=known_version(cluster.snapshot.version)[0])
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
-    parts = items(source.definition) or [source.definition]
+    parts = [*(items(source.definition) or [source.definition]), *(template.content for template in source.templates)]
     budget.count_input(DEFINITION, sum(len(part) for part in parts if isinstance(part, (str, bytes))))
 
     excluded: list[str] = []
@@ -394,7 +400,7 @@ def _read_manifests(
     # An empty input usually means that an earlier step of the pipeline has failed.
     elif not (manifests.documents.documents or manifests.documents.unreadable or options.needs_no_manifests):
         option = "src" if source.definition is None else "definition"
-        problems.append(Problem(option, "no object", "at least one manifest"))
+        problems.append(Problem("template" if source.templates else option, "no object", "at least one manifest"))
     if problems:
         raise InputError(problems)
     return _Manifests(manifests, False, excluded)
@@ -425,4 +431,5 @@ def _input_files(options: GateOptions, loaded: Documents) -> Iterator[str]:
     yield from (each for each in (options.policy, options.cluster.scheduler_config) if isinstance(each, str))
     yield from options.cluster.snapshot
     yield from options.crds
-    yield from options.values
+    yield from options.values_files
+    yield from options.template_files

@@ -30,8 +30,9 @@ class Controller:
         task, context, loader = Task.load({"action": "ping"}), PlayContext(), DataLoader()
         task.args, task.check_mode = options, check_mode
         connection = plugin_loaders.connection_loader.get("local", context)
-        action = plugin.ActionModule(task, connection, context, loader, Templar(loader=loader), plugin_loaders)
-        return action.run(task_vars={"inventory_hostname": "m1", **dict(variables)})
+        task_vars = {"inventory_hostname": "m1", **dict(variables)}
+        action = plugin.ActionModule(task, connection, context, loader, Templar(loader, task_vars), plugin_loaders)
+        return action.run(task_vars=task_vars)
 
     def send(self, module_name=None, module_args=None, **_others):
         self.sent.append(module_args)

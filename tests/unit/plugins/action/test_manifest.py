@@ -17,7 +17,7 @@ from ansible.template import Templar
 from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.action import manifest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.k8s_options import INSTEAD
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.options import GATE_ARGUMENT_SPEC
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import NODES
 
 NODE = {
@@ -58,9 +58,9 @@ def shown(monkeypatch):
     return lines
 
 
-def run(connection="local", check=False, no_log=False, **options):
+def run(connection="local", check=False, no_log=False, keywords=(), **options):
     arguments = {name: value for name, value in {"state": "gated", **options}.items() if value is not None}
-    task = Task.load({"action": "quorum.kube.manifest", "args": arguments})
+    task = Task.load({"action": "quorum.kube.manifest", "args": arguments, **dict(keywords)})
     task.check_mode = check
     task.no_log = no_log
     context, loader = PlayContext(), DataLoader()
@@ -74,7 +74,7 @@ def test_the_task_fails_on_an_error(shown, passed, cpu, last):
 
     assert (not passed, passed, False) == (result["failed"], result["passed"], result["changed"])
     assert shown[-1].startswith(last)
-    assert result.keys() >= RETURNED
+    assert RETURNED - result.keys() == (set() if passed else set(DETAILS) - {"findings"})
 
 
 def test_a_drain_needs_no_manifests(shown):
@@ -191,7 +191,7 @@ def test_equal_findings_are_repeated_only_with_v(shown, monkeypatch, verbosity, 
 
 
 def test_return_values_selects_among_the_large_values(shown):
-    complete, selected = run(definition=pod("-1")), run(definition=pod("-1"), return_values=["findings"])
+    complete, selected = (run(definition=pod("-1"), return_values=names) for names in (DETAILS, ["findings"]))
 
     assert {"eviction", "objects", "placements", "pods", "rollouts", "survival"} == complete.keys() - selected.keys()
     assert selected.items() <= complete.items()
@@ -250,7 +250,6 @@ def test_no_definition_is_ignored(shown):
 @pytest.mark.parametrize(
     ("options", "advice"),
     [
-        ({"template": "web.yml.j2"}, ["lookup('ansible.builtin.template'"]),
         ({"src": "https://example.com/web.yml"}, ["lookup('ansible.builtin.url'"]),
         ({"kind": "Namespace", "name": "shop"}, ["create_namespace"] * 2),
         (
@@ -273,6 +272,54 @@ def test_each_option_of_kubernetes_core_is_accepted_or_explained():
         return {name for option, spec in specs.items() for name in (option, *spec.get("aliases", ()))}
 
     assert names(module.argspec()) - names(GATE_ARGUMENT_SPEC) == set(INSTEAD)
+
+
+SECRET = "correct-horse"
+WITH_SECRET = {
+    "a mapping": {"auth": {"password": SECRET}},
+    "a list": [{"auth": {"password": SECRET}}],
+    "a nested list": [[{"password": SECRET}]],
+    "the text of a file": f"user: a\npassword: a,{SECRET}\n",
+}
+
+
+@pytest.mark.parametrize("form", WITH_SECRET)
+def test_no_option_quotes_a_value_of_the_wrong_type(shown, form):
+    leaking = []
+    for option, spec in GATE_ARGUMENT_SPEC.items():
+        is_text = "str" in (spec["type"], spec.get("elements")) and "choices" not in spec
+        is_text |= option in ("chart_cache", "report")  # The gate creates these paths.
+        for name in [] if is_text and form == "the text of a file" else [option, *spec.get("aliases", ())]:
+            result = run(
+                **{"definition": pod(), "cluster_objects": [NODE], "node_memory": "1Gi", name: WITH_SECRET[form]}
+            )
+            if SECRET in json.dumps([result, shown]):
+                leaking.append((name, result["msg"]))
+            shown.clear()
+
+    assert [] == leaking
+
+
+def test_a_wrong_type_is_named(shown):
+    result = run(definition=pod(), namespace={"a": SECRET}, snapshot=[NODE], delete_options={"preconditions": [SECRET]})
+
+    assert ["a mapping", "[0]: a mapping", "preconditions: a list"] == [each["found"] for each in result["problems"]]
+
+
+@pytest.mark.parametrize(
+    ("options", "loop", "warns"),
+    [
+        ({"cluster_objects": [NODE]}, [1, 2], True),
+        ({"report": ["gate.json"]}, [1, 2], True),
+        ({}, [1, 2], False),
+        ({"cluster_objects": [NODE], "report": ["gate.json"]}, None, False),
+    ],
+)
+def test_a_loop_gets_a_warning_only_with_a_cluster_or_a_report(controller, tmp_path, monkeypatch, options, loop, warns):
+    monkeypatch.chdir(tmp_path)
+
+    assert run(definition=pod(), keywords={"loop": loop}, **options)["passed"]
+    assert ([manifest.IN_A_LOOP] if warns else []) == controller.warnings
 
 
 def test_an_unknown_option_with_a_mapping_is_named(shown):
