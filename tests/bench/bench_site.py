@@ -26,7 +26,6 @@ ENV = {
     **os.environ,
     "QUORUM_LAB_NAME": "bench",
     "QUORUM_LAB_SUBNET": "172.19.176.0/24",
-    "QUORUM_ANSIBLE_CACHE": "",
 }
 # Outside the subnet of the demo, the lab adds a virtual IP to the inventory.
 OWN_ENDPOINT = json.dumps({"kube_ha_mode": "none", "kube_ha_address": "{{ ansible_host }}"})

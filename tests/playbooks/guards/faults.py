@@ -134,9 +134,9 @@ class Faults:
         task = result.task
         if len(self.received) > first and self.task._uuid not in self.ignores_failure:
             self.is_probing = True
-            self.ignores_failure[self.task._uuid] = not in_process.execute(*job).is_failed()
+            self.ignores_failure[self.task._uuid] = not in_process.execute(*job).utr.failed
             self.is_probing = False
-        if task.delegate_to == "localhost" and not result.is_skipped():
+        if task.delegate_to == "localhost" and not result.utr.skipped:
             self.received.append({"host": "controller", "module": task.action.rpartition(".")[2], "options": task.args})
         if len(self.received) == first:
             return

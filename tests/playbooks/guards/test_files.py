@@ -17,12 +17,9 @@ from ansible_collections.quorum.kube.tests.playbooks.guards.golden import differ
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import ROOT
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
     errors,
-    needs_known_internals,
     new_project,
     run,
 )
-
-pytestmark = needs_known_internals
 
 ROLES = "site -ekube_survey=false --tags=etcd,haproxy,keepalived,external_lb,container_runtime,kubeadm_run"
 FIRST = "load_balancer --limit=master-1"

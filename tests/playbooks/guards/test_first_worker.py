@@ -9,10 +9,8 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, run
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.nodes import test_first_taint as taints
-
-pytestmark = needs_known_internals
 
 ANSWERS = {
     "master-1 host_info": {"roles": {"kubeadm": {"state": "joined"}}},

@@ -30,10 +30,8 @@ from ansible_collections.quorum.kube.plugins.filter.internal.plain_kubeconfig im
 from ansible_collections.quorum.kube.tests.playbooks.guards.calls import describe_calls
 from ansible_collections.quorum.kube.tests.playbooks.guards.golden import differences
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import CA_HASH, ROOT, b64
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, run
 from ansible_collections.quorum.kube.tests.playbooks.scale.cluster import create_project
-
-pytestmark = needs_known_internals
 
 MARKS = {"golden": pytest.mark.golden, "quick": pytest.mark.quick}
 CASES = [

@@ -10,11 +10,9 @@ import re
 
 import pytest
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, run
 from ansible_collections.quorum.kube.tests.playbooks.scale.cluster import create_project
 from ansible_collections.quorum.kube.tests.playbooks.scale.converged import DOMAIN
-
-pytestmark = needs_known_internals
 
 TIMER = {"master-1 (survey )?certificate_timer": {"changed": True}}
 NO_DNS = {"node-1 node_effects required": {"errors": [{"check": "dns", "error": "no answer", "is_new": True}]}}

@@ -10,9 +10,7 @@ import re
 
 import pytest
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import needs_known_internals, run
-
-pytestmark = needs_known_internals
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import run
 
 RESTORE = "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example"
 BLANK_ETCD = {".* etcd_host_info": {"restoring": True}, ".* etcd_cluster_info": {"member_state": "new"}}

@@ -8,9 +8,7 @@ from __future__ import annotations
 import json
 
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
-
-pytestmark = needs_known_internals
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, run
 
 BLANK = {
     "master-1 host_info": {

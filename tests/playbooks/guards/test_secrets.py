@@ -16,9 +16,7 @@ from contextlib import suppress
 
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import PASSWORD, SECRET
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, needs_known_internals, run
-
-pytestmark = needs_known_internals
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import errors, run
 
 # The simulated hosts have SECRET in their keys, tokens and kubeconfigs. The CA of etcd is real.
 SECRETS = (SECRET, PASSWORD, "PRIVATE KEY")

@@ -18,12 +18,9 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import S
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
     REPOSITORIES,
     errors,
-    needs_known_internals,
     new_project,
     run,
 )
-
-pytestmark = needs_known_internals
 
 PASSWORDS = {
     name: node_repository(Repository("", REPOSITORIES["kube_backup_repository_password"], {}), name).password

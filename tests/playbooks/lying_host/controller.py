@@ -13,9 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pytest
 import yaml
-from ansible.release import __version__
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import (
     ADDRESSES,
     ETCD_VERSION,
@@ -54,10 +52,6 @@ SNAPSHOTS = [{"id": "ab" * 32, "time": "2026-01-02T03:04:05Z", "paths": [volume[
 LAUNCHER = [sys.executable, "-P", str(HERE / "launcher.py")]
 CONFIG = "[defaults]\ninject_facts_as_vars = false\n"
 SERVERS = {}  # by project
-HAS_KNOWN_INTERNALS = __version__.startswith("2.19.")
-needs_known_internals = pytest.mark.skipif(
-    not HAS_KNOWN_INTERNALS, reason="needs ansible-core 2.19: use make playbooks ARGS='--quick PATH'"
-)
 AT_ONCE = (
     "certificates --limit=master-1,node-1",
     "site",
@@ -162,7 +156,7 @@ def run(project, *arguments, forks=False, **environment):
         ANSIBLE_VAULT_PASSWORD_FILE=str(project / "password"),
         **environment,
     )
-    if HAS_KNOWN_INTERNALS and not forks:
+    if not forks:
         env["IN_PROCESS"] = "yes"
     argv = ["-ihosts.yml", "-csimulated", f"-esimulated_log={log}", *arguments]
     config = project / "ansible.cfg"

@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lets ansible-playbook run its tasks in the main process, so that a task is cheap and can run more than once.
 
-It depends on internals of ansible-core 2.19.
+It depends on internals of ansible-core 2.22.
 """
 
 from __future__ import annotations
 
+import copy
 import functools
 import gc
 import hashlib
@@ -20,11 +21,11 @@ import time
 from pathlib import Path
 from types import SimpleNamespace
 
-from ansible._internal._task import TaskContext
+from ansible._internal._task import HostTaskResult, TaskContext, WireTaskResult
 from ansible._internal._templating._engine import TemplateEngine
+from ansible._internal._worker._inventory_rpc import InventoryRPC
 from ansible.executor import module_common
 from ansible.executor.task_executor import TaskExecutor
-from ansible.executor.task_result import _RawTaskResult
 from ansible.plugins import action, loader, strategy
 from ansible.utils.display import Display
 from ansible.vars import clean, manager
@@ -38,17 +39,22 @@ def do_nothing(*_args, **_kwargs):
 
 
 NO_QUEUE = SimpleNamespace(send_callback=do_nothing, put=do_nothing)
+INVENTORY = SimpleNamespace(add_host=InventoryRPC.add_host.__wrapped__, add_group=InventoryRPC.add_group.__wrapped__)
 
 
-def execute(runner, host, task, variables, play_context):
+def execute(runner, host, task, variables, play_context, *, inventory=INVENTORY):
     """Do what a worker does, on copies of what it changes."""
-    copy = task.copy(exclude_parent=True, exclude_tasks=True)
-    copy._parent = task._parent
+    own_task = task.copy(exclude_parent=True, exclude_tasks=True)
+    own_task._parent = task._parent
     variables = {**variables, "ansible_facts": dict(variables["ansible_facts"])}
     services = (runner._loader, plugin_loaders(), NO_QUEUE, runner._variable_manager)
-    with TaskContext(copy):  # pylint: disable=missing-kwoa  # pylint runs with a newer ansible-core
-        data = TaskExecutor(host, copy, variables, play_context, *services).run()
-    return _RawTaskResult(host, copy, pickle.loads(pickle.dumps(data)), {})
+    with TaskContext.create(own_task, variables, host.name) as context:
+        context.inventory_rpc_client = inventory
+        own_task.squash()
+        result = TaskExecutor(host, play_context, *services).run()
+        result.finalize_registered_values()
+        own_task.ignore_errors, own_task.ignore_unreachable = result.ignore_errors, result.ignore_unreachable
+        return HostTaskResult(host=host, task=own_task, utr=pickle.loads(pickle.dumps(result)))
 
 
 def fork():
@@ -65,7 +71,11 @@ def fork():
 
 
 def with_fields(result, fields):
-    return _RawTaskResult(result.host, result.task, {**result._return_data, **fields}, {})
+    """Return the result of a task whose module has also returned these fields."""
+    changed = copy.copy(result.utr)
+    changed.changed, changed.failed = fields.get("changed", changed.changed), fields.get("failed", changed.failed)
+    changed.registered_values = {name: {**value, **fields} for name, value in (changed.registered_values or {}).items()}
+    return HostTaskResult(host=result.host, task=result.task, utr=changed)
 
 
 plugin_loaders = functools.cache(loader.get_plugin_loader_namespace)
@@ -121,8 +131,8 @@ def install(run_task=execute):
         host_variables.clear()
         runner._final_q = NO_QUEUE
         result = run_task(runner, host, task, task_vars, play_context)
-        result = _RawTaskResult(host, result.task, result._return_data, result.task.dump_attrs())
-        runner._results.append(runner._convert_wire_task_result_to_raw(result.as_wire_task_result()))
+        sent = WireTaskResult.create(host, result.task, result.utr)
+        runner._results.append(runner._convert_wire_task_result_to_host_task_result(sent))
         runner._pending_results += 1
 
     def process_results(*args, process=strategy.StrategyBase._process_pending_results, **kwargs):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ansible-playbook for simulated hosts, with the lab's caches.
+"""ansible-playbook for simulated hosts, with the caches of caches.py.
 
 With --serve, it imports Ansible and the collection once, and forks for each request on its input. That saves a second
 in each run. Ansible reads its settings at the import, so all requests have the same ones.
@@ -16,7 +16,6 @@ import os
 import sys
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
 TESTS = "ansible_collections.quorum.kube.tests.playbooks"
 
 
@@ -79,8 +78,8 @@ def serve(playbook):
 
 
 def main():
-    sys.argv[0] = "ansible-playbook"  # by which the lab's caches recognize the program
-    exec((ROOT / "molecule/lab/controller/sitecustomize.py").read_text("utf-8"), {})  # runpy would replace it
+    sys.argv[0] = "ansible-playbook"
+    exec(Path(__file__).with_name("caches.py").read_text("utf-8"), {})
     from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
 
     def run(executor, run_plays=PlaybookExecutor.run):

@@ -22,7 +22,6 @@ from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import (
 )
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
     AT_ONCE,
-    HAS_KNOWN_INTERNALS,
     RUNS,
     errors,
     new_project,
@@ -44,7 +43,6 @@ TRUSTED_MODULES = {
     *("node_labels", "nodes_info", "plan", "preflight", "rebalance", "snapshot", "status"),
     *("kubeadm_objects", "user_kubeconfig"),
 }
-needs_turns = pytest.mark.skipif(not HAS_KNOWN_INTERNALS, reason="the turns need ansible-core 2.19")
 
 
 @pytest.mark.parametrize(
@@ -83,7 +81,6 @@ def registered_modules(value):
         yield from registered_modules(item)
 
 
-@needs_turns
 def test_no_field_does_harm_in_its_turn(prepared, monkeypatch):
     paths = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/**/*.yml")]
     registered = set(registered_modules([yaml.load(path.read_bytes(), yaml.CSafeLoader) for path in paths]))
@@ -135,7 +132,6 @@ FLAWED_PLAYBOOK = """
 """
 
 
-@needs_turns
 def test_the_turns_find_each_flaw_of_a_playbook(prepared, monkeypatch, tmp_path):
     (tmp_path / "flawed.yml").write_text(FLAWED_PLAYBOOK)
     (tmp_path / "branch.yml").write_text("- ping: {data: PRIVATE KEY}")

@@ -22,9 +22,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from ansible import constants
+from ansible._internal._task import VariableLayer
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
-from ansible.vars.clean import module_response_deepcopy, strip_internal_keys
 from ansible.vars.hostvars import HostVars, HostVarsVars
 
 from . import answers, in_process
@@ -32,7 +32,6 @@ from .harm import COMPARED, harm_in_files, harm_on_hosts
 from .lies import NAME, TRACED, lies_about
 
 WHOLE = ""  # in place of a field: the whole variable
-COURSE = ("include", "include_args", "add_host", "add_group")
 PLAIN_ACTIONS = ("normal", "host_action", "host_info")  # They return the result of one module without reading it.
 EVERY_LIAR = "QUORUM_KUBE_EVERY_LIAR" in os.environ  # Otherwise, the first liar of a task stands for the others.
 WRITES = {"os.mkdir": 0, "os.rename": 1, "os.link": 1, "os.symlink": 1}  # audit events, and where they have the path
@@ -76,6 +75,21 @@ class Execution:
     written: set = field(default_factory=set)  # paths on the controller
     is_plain: bool = False
     result: object = None
+    additions: list = field(default_factory=list)  # to the inventory; only the execution that goes on makes them
+
+    def add_host(self, *args):
+        self.additions.append((in_process.INVENTORY.add_host, args))
+        return True
+
+    def add_group(self, *args):
+        self.additions.append((in_process.INVENTORY.add_group, args))
+        return True
+
+    def finish(self):
+        """Change the inventory, and return the result."""
+        for add, args in self.additions:
+            add(*args)
+        return self.result
 
 
 @functools.cache
@@ -96,37 +110,33 @@ def parents(task):
 
 
 def items(result):
-    return result._loop_results if result.task.loop else [result._return_data]
+    return result.utr.loop_results or [result.utr]
 
 
 def has_stopped(result):
-    if result.is_failed():
+    if result.utr.failed:
         return not result.task.ignore_errors
-    return result.is_unreachable() and not result.task.ignore_unreachable
+    return result.utr.unreachable and not result.task.ignore_unreachable
 
 
-def course(result):
+def course(execution):
     """Return the parts of a result that select later tasks or their hosts."""
+    result = execution.result
     if has_stopped(result):
         is_handled = any(getattr(each, "rescue", 0) or getattr(each, "always", 0) for each in parents(result.task))
         return ["rescue"] * is_handled
-    selected = [
-        [item.get(key) for key in (*COURSE, item.get("ansible_loop_var"))]
-        for item in items(result)
-        if item.keys() & COURSE
-    ]
-    return selected + ["handler"] * bool(result.task.notify and result.is_changed())
+    includes = [item for item in items(result) if item.include_args is not None]
+    selected = [*([item.include_file, item.include_args, item.loop_item] for item in includes), *execution.additions]
+    return selected + ["handler"] * bool(result.task.notify and result.utr.changed)
 
 
 def assignments(result):
     """Return the variables that a result sets."""
     variables = {}
     # The facts of a module stay in ansible_facts, which no task reads; see test_foreign_modules.py.
-    for item in items(result) if result.task.action.endswith("set_fact") else ():
-        variables.update(item.get("ansible_facts", {}))
-    if result.task.register:
-        variables[result.task.register] = strip_internal_keys(module_response_deepcopy(result._return_data))
-    return variables
+    for item in items(result):
+        variables.update(item.pending_changes.register_host_variables.get(VariableLayer.EPHEMERAL_FACT, {}))
+    return {**variables, **(result.utr.registered_values or {})}
 
 
 def report(**entry):
@@ -152,7 +162,8 @@ class Turns:
         true = self.execute(job, Execution())
         self.check(self.adopted, true, true)
         hosts, truth = runner.get_task_hosts(None, host, task), assignments(true.result)
-        step = repr((task.get_path(), host.name, variables["ansible_play_batch"][:1], sorted(true.result._return_data)))
+        fields = sorted(true.result.utr.as_result_dict())
+        step = repr((task.get_path(), host.name, variables["ansible_play_batch"][:1], fields))
         scopes = {host.name, *((host.name, parent._uuid) for parent in parents(task))}
         executions = list(self.new_turns(task, true, step))
         for turn in () if task.action.endswith(".debug") else self.turns:
@@ -164,7 +175,7 @@ class Turns:
         if executions and not self.adopted:
             report(done=list({execution.turn.origin + step for execution in executions}))
 
-        courses, true_course = defaultdict(list), course(true.result)
+        courses, true_course = defaultdict(list), course(true)
         for execution in executions:
             turn, result = execution.turn, execution.result or self.execute(job, execution).result
             self.check(turn, execution, true)
@@ -172,7 +183,7 @@ class Turns:
             turn.assign(hosts, assignments(result), truth)
             if has_stopped(result):
                 turn.left.update(runner._hosts_cache if task.any_errors_fatal else hosts)
-            if (selected := course(result)) != true_course:
+            if (selected := course(execution)) != true_course:
                 turn.left.add((host.name, task._uuid))
                 if any(each not in true_course for each in selected):
                     courses[repr(selected)].append(execution)
@@ -182,8 +193,8 @@ class Turns:
         for group in courses.values():
             if self.fork(group):
                 self.adopt(runner, task, *(execution.turn for execution in group))
-                return group[0].result
-        return true.result
+                return group[0].finish()
+        return true.finish()
 
     def new_turns(self, task, base, step):
         """Yield an execution for each lie. A child leaves the tasks that it shares with its parent to the parent."""
@@ -193,7 +204,7 @@ class Turns:
         is_plain = (
             base.is_plain
             and not (task.loop and task.register)
-            and (base.result.host.name, task.register) not in base.reads
+            and not any((base.result.host.name, name) in base.reads for name in task.register or ())
         )
         for call, fields in base.replies.items():
             host, module, module_step, _path = call
@@ -216,7 +227,8 @@ class Turns:
         runner, host, task, variables, play_context = job
         in_process.TEMPLATES.clear()
         self.current = execution
-        execution.result = in_process.execute(runner, host, task, self.seen(host.name, variables), play_context)
+        variables = self.seen(host.name, variables)
+        execution.result = in_process.execute(runner, host, task, variables, play_context, inventory=execution)
         self.current = Execution()
         for source in in_process.TEMPLATES:
             for variable, name in names_in(source):

@@ -17,7 +17,6 @@ from typing import NamedTuple
 import yaml
 from ansible_collections.quorum.kube.plugins.filter.internal.plain_kubeconfig import plain_kubeconfig
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import ROOT, b64
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import HAS_KNOWN_INTERNALS
 from ansible_collections.quorum.kube.tests.playbooks.scale.converged import (
     CA_DIRECTORY,
     CONTROL_PLANE,
@@ -93,9 +92,9 @@ def create_project(directory: Path, count: int, *, new_worker: bool = False) -> 
 
 
 def run(project: Path, *arguments: str, cached: bool = False, forks: bool = True) -> Cost:
-    """Run ansible-playbook, which must succeed. `cached` adds the lab's caches, which save time but change no count.
+    """Run ansible-playbook, which must succeed. `cached` adds caches that save time but change no count.
 
-    Without `forks`, ansible-core 2.19 runs the tasks in its main process, so only the calls are counted.
+    Without `forks`, Ansible runs the tasks in its main process, so only the calls are counted.
     """
     log = project / "log"
     log.write_text("")
@@ -106,7 +105,7 @@ def run(project: Path, *arguments: str, cached: bool = False, forks: bool = True
         ANSIBLE_CONNECTION_PLUGINS=str(ROOT / "tests/playbooks/lying_host/connection"),
         QUORUM_ANSIBLE_CACHE=str(project / "compiled") if cached else "",
     )
-    if not forks and HAS_KNOWN_INTERNALS:
+    if not forks:
         env["IN_PROCESS"] = "yes"
     program = ROOT / "tests/playbooks/scale/measured_playbook.py"
     argv = [sys.executable, "-P", program, "-ihosts.json", "-csimulated", f"-esimulated_log={log}", *arguments]

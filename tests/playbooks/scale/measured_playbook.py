@@ -56,9 +56,8 @@ def install():
 
 
 def main():
-    sys.argv[0] = "ansible-playbook"  # by which the lab's caches recognize the program
-    caches = Path(__file__).resolve().parents[3] / "molecule/lab/controller/sitecustomize.py"
-    exec(caches.read_text("utf-8"), {})  # runpy would replace sys.argv[0]
+    sys.argv[0] = "ansible-playbook"
+    exec((Path(__file__).parents[1] / "lying_host/caches.py").read_text("utf-8"), {})
     from ansible.cli.playbook import PlaybookCLI, PlaybookExecutor
 
     def run(executor, run_plays=PlaybookExecutor.run):

@@ -1,8 +1,10 @@
-"""Lets ansible-playbook in a scenario reuse what it compiles: module payloads, templates and plugins.
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Lets ansible-playbook for simulated hosts reuse what it compiles: module payloads, templates and plugins.
 
 ansible-core builds payloads and plugins again in every run, and templates in every task on every host.
-`.ci/lib.sh` puts this file on PYTHONPATH and provides an empty directory in QUORUM_ANSIBLE_CACHE, so nothing is
-reused after the scenario. It depends on internals of ansible-core 2.19, and leaves other versions alone.
+A test provides an empty directory in QUORUM_ANSIBLE_CACHE. This file runs before Ansible can import a collection.
 """
 
 from __future__ import annotations
@@ -12,7 +14,6 @@ import gc
 import hashlib
 import marshal
 import os
-import sys
 from collections.abc import Callable
 from types import CodeType
 
@@ -63,8 +64,4 @@ def install() -> None:
 
 if CACHE:
     gc.set_threshold(100_000)
-if CACHE and os.path.basename(sys.argv[0]) == "ansible-playbook":
-    from ansible.release import __version__
-
-    if __version__.startswith("2.19."):
-        install()
+    install()
