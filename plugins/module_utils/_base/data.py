@@ -5,15 +5,8 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Mapping
 from typing import Any
-
-from .minimums import MINIMUMS, is_older
-
-# ansible-core 2.19 accepts Python 3.8, where the next lines fail without a message. Each module imports this file.
-if is_older(sys.version, MINIMUMS["Python"].version):
-    raise SystemExit(f"this collection requires a minimum of Python version {MINIMUMS['Python'].version}")
 
 Params = Mapping[str, Any]
 Result = Mapping[str, Any]

@@ -4,7 +4,6 @@
 """The oldest version of everything that comes from the host.
 
 Preflight and the roles read this table, and a test compares it with that of docs/systems.md.
-This file must also run with Python 3.8, so that `data.py` can reject that version.
 """
 
 from __future__ import annotations

@@ -20,8 +20,8 @@ from ..context import Findings, HostInfo, PreflightContext
 
 MAX_REASON_LENGTH = 160
 SSH_PORT = 22
-OLD_PYTHON_ERRORS = ("future feature annotations is not defined", "requires a minimum of Python version")
-"""What Python up to 3.6 prints for a module, and what Ansible or this collection report for a later one."""
+OLD_PYTHON_ERRORS = ("\nSyntaxError: ", "Ansible requires Python")
+"""What Python up to 3.7 prints for a module, and what Ansible reports for a later one."""
 # What Ansible, sudo, sudo-rs, sshd and the shell print after SSH has accepted the user, with the variable and the fix.
 _LOGIN_ERRORS = (
     (

@@ -22,8 +22,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.pr
 PAGE = (Path(__file__).resolve().parents[6] / "docs/systems.md").read_text(encoding="utf-8")
 WORKS, STEP, REFUSED = "expected to work", "works after a step", "refused by preflight"
 PYTHON_3_6 = {"failed": True, "module_stderr": "    ^\nSyntaxError: future feature annotations is not defined\n"}
-PYTHON_3_7 = {"failed": True, "msg": "ansible-core requires a minimum of Python version 3.8. Current version: 3.7.9"}
-PYTHON_3_8 = {"failed": True, "module_stdout": "this collection requires a minimum of Python version 3.9\r\n"}
+PYTHON_3_7 = {"failed": True, "module_stderr": "    ^\nSyntaxError: invalid syntax\n"}
+PYTHON_3_8 = {"failed": True, "msg": "Ansible requires Python 3.9 or newer on the target. Current version: 3.8.18"}
 
 
 class System(NamedTuple):
