@@ -11,9 +11,7 @@ import shutil
 from pathlib import Path
 
 GOLDEN = Path(__file__).resolve().parents[1] / "golden"
-ADVICE = (
-    'If you intend this, run QUORUM_KUBE_GOLDEN=write make playbooks ARGS="--quick -m golden", and review the diff.'
-)
+ADVICE = 'If you intend this, run QUORUM_KUBE_GOLDEN=write make playbooks ARGS="-m golden", and review the diff.'
 
 
 def differences(name, texts):

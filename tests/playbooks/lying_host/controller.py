@@ -152,10 +152,11 @@ def run(project, *arguments, forks=False, **environment):
         ANSIBLE_MODULE_COMPRESSION="ZIP_STORED",
         ANSIBLE_PIPELINING="true",
         PATH=f"{project.parent}/bin:{os.environ['PATH']}",
+        PYTHONPATH=str(HERE / "site"),
         QUORUM_ANSIBLE_CACHE=str(project.parent / "compiled"),
         ANSIBLE_VAULT_PASSWORD_FILE=str(project / "password"),
-        **environment,
     )
+    env.update(environment)
     if not forks:
         env["IN_PROCESS"] = "yes"
     argv = ["-ihosts.yml", "-csimulated", f"-esimulated_log={log}", *arguments]

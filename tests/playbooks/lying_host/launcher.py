@@ -17,10 +17,12 @@ import sys
 from pathlib import Path
 
 TESTS = "ansible_collections.quorum.kube.tests.playbooks"
+REUSED_MODULES = ("ansible_collections.quorum.kube.plugins.", "cryptography.", "jinja2.", "netaddr.")
 
 
 def install():
     """Import the answers once, instead of in the process of each task."""
+    importlib.import_module(f"{TESTS}.lying_host.parsed_files").install()
     answers = importlib.import_module(f"{TESTS}.lying_host.answers")
     answers.STATE = next((arg.partition("=")[2] for arg in sys.argv if arg.startswith("-esimulated_state=")), "")
     if "TURNS" in os.environ:
@@ -33,8 +35,10 @@ def install():
 
 def preload():
     from ansible import cli
+    from ansible._internal._rpc_host import LocalManager
     from ansible.plugins import loader
 
+    LocalManager.shared_instance = lambda: None  # Only workers need this server.
     loader.init_plugin_loader()
     cli.init_plugin_loader = lambda _paths: None
     for kind, names in {
@@ -57,11 +61,21 @@ def preload():
 
 
 def serve(playbook):
-    """Print the exit code of each request."""
+    """Print the exit code of each request. Load what its run has loaded, so that the later runs inherit it."""
     preload()
+    parsed_files, loaded = importlib.import_module(f"{TESTS}.lying_host.parsed_files"), Path.cwd().with_name("loaded")
+    os.chdir("..")  # Each test replaces the project.
     for request in map(json.loads, sys.stdin):
+        loaded.write_text("[[], []]", "utf-8")
         if child := os.fork():
-            print(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), flush=True)
+            code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
+            files, modules = json.loads(loaded.read_bytes())
+            for path, is_trusted in files:
+                parsed_files.parse(path, is_trusted)
+            for name in modules:
+                importlib.import_module(name)
+            gc.freeze()
+            print(code, flush=True)
             continue
         os.chdir(request["cwd"])
         os.environ.clear()
@@ -72,6 +86,8 @@ def serve(playbook):
         try:
             playbook()
         except SystemExit as end:
+            modules = [name for name in sys.modules if name.startswith(REUSED_MODULES)]
+            loaded.write_text(json.dumps([list(parsed_files.PARSED), modules]), "utf-8")
             sys.stdout.flush()
             sys.stderr.flush()
             os._exit(end.code or 0)  # without the cleanup of files that the server still needs

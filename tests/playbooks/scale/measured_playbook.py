@@ -49,9 +49,10 @@ def install():
 
     answers.log, WorkerProcess.start, WorkerProcess._run = log_call, counted_start, measured_run
     if "IN_PROCESS" in os.environ:
-        from ansible_collections.quorum.kube.tests.playbooks.lying_host import in_process
+        from ansible_collections.quorum.kube.tests.playbooks.lying_host import in_process, parsed_files
 
         in_process.install()
+        parsed_files.install()
     return log
 
 
