@@ -30,6 +30,8 @@ READY_SECONDS = 90
 SERVICE_SUBNET = "10.0.0.0/24"
 ADMISSION_OFF = "ServiceAccount,TaintNodesByCondition"
 PR_SET_PDEATHSIG = 1
+# With fewer garbage collections, the programs need less CPU time and more memory.
+GO_SETTINGS = {"GOGC": "400"}
 
 
 class ControlPlaneError(Exception):
@@ -93,8 +95,7 @@ class ControlPlane:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         try:
-            if "kube-controller-manager" in self._processes:  # Nothing has waited for it.
-                self._require_running("kube-controller-manager")
+            self.require_controllers()
         finally:
             self.stop()
 
@@ -119,6 +120,11 @@ class ControlPlane:
     def new_client(self) -> Client:
         """Return a client for another thread. The caller closes it."""
         return Client(HOST, self._port, self._token)
+
+    def renew_client(self) -> None:
+        """Replace `client` with one that remembers no connection and no object."""
+        self.client.close()
+        self.client = AdmissionSyncClient(HOST, self._port, self._token)
 
     def stop(self) -> None:
         """Stop the processes and remove their directory."""
@@ -165,6 +171,11 @@ class ControlPlane:
         name = "kube-controller-manager"
         self._start(name, self.binaries.kube_apiserver.with_name(name), arguments)
 
+    def require_controllers(self) -> None:
+        """Raise an error if the controllers have exited, because nothing has waited for their start."""
+        if "kube-controller-manager" in self._processes:
+            self._require_running("kube-controller-manager")
+
     def stop_controllers(self) -> None:
         self._terminate("kube-controller-manager")
 
@@ -177,9 +188,8 @@ class ControlPlane:
         names = {flag.partition("=")[0] for flag in flags}
         kept = [flag for flag in self._apiserver_flags if flag.partition("=")[0] not in names]
         self._terminate("kube-apiserver")
-        self.client.close()
         self._start("kube-apiserver", self.binaries.kube_apiserver, [*kept, *flags])
-        self.client = AdmissionSyncClient(HOST, self._port, self._token)
+        self.renew_client()
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/readyz").status == 200)
 
     def _start_etcd_and_apiserver(self) -> None:
@@ -262,6 +272,7 @@ class ControlPlane:
                 stdout=log,
                 stderr=subprocess.STDOUT,
                 cwd=self._directory,
+                env={**os.environ, **GO_SETTINGS},
                 start_new_session=True,
                 preexec_fn=_die_with_parent,  # noqa: PLW1509 - it calls nothing but prctl
             )

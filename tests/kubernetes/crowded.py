@@ -22,6 +22,7 @@ from typing import Any, TypeVar
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import collection_path, object_path
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 Manifest = dict[str, Any]
 Value = TypeVar("Value")
@@ -43,7 +44,7 @@ _CONTROLLERS = ("daemonset", "deployment", "disruption", "nodelifecycle", "repli
 def running_plane(binaries: Binaries) -> Iterator[ControlPlane]:
     """Start the default scheduler, the controllers and the kubelets. The nodes need no heartbeats."""
     config = {"podInitialBackoffSeconds": 1, "podMaxBackoffSeconds": 1}
-    with ControlPlane(binaries, scheduler_config=config) as plane:
+    with blank_plane(binaries, scheduler_config=config) as plane:
         patience = ("--node-monitor-grace-period=24h", "--node-startup-grace-period=24h")
         plane.start_controllers(*_CONTROLLERS, flags=patience)
         kind = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass"}

@@ -33,8 +33,9 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named 
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.rollout import wait_for_rollouts
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.faults import node
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 FETCH = Path(__file__).resolve().parents[1] / "assets" / "fetch"
 POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"
@@ -45,7 +46,7 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 def plane(binaries):
     """The node keeps its taint not-ready, as in a cluster without a pod network."""
     programs = subprocess.check_output([FETCH, "helm", "kustomize"], text=True).splitlines()
-    with ControlPlane(binaries, scheduler=False) as running, pytest.MonkeyPatch.context() as patch:
+    with blank_plane(binaries, scheduler=False) as running, pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATH", os.pathsep.join([*programs, os.environ["PATH"]]))
         running.start_controllers("deployment", "replicaset", "serviceaccount", "clusterrole-aggregation")
         must(running.client.create(node("one", "4", "east")))

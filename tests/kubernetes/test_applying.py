@@ -30,6 +30,7 @@ from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.outcomes import Manifest, resource_path
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 from ansible_collections.quorum.kube.tests.kubernetes.test_custom_resources import CRDS, TIMEOUT_SECONDS, definition
 
@@ -142,7 +143,7 @@ class Cluster:
 
 @pytest.fixture(scope="module")
 def cluster(binaries: Binaries, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    with ControlPlane(binaries, scheduler=False) as plane:
+    with blank_plane(binaries, scheduler=False) as plane:
         must(plane.client.create(faults.NODES[0]))
         must(plane.client.request("POST", CRDS, CRD))
         deadline = time.monotonic() + TIMEOUT_SECONDS

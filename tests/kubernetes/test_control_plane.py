@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, ControlPlaneError, must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 POD = {
     "apiVersion": "v1",
@@ -74,3 +75,21 @@ def test_controllers_that_have_exited_are_an_error_with_their_log(binaries: Bina
 
     with pytest.raises(ControlPlaneError, match=r'(?s)kube-controller-manager exited with 1: .*"unknown'):
         run_briefly()
+
+
+def test_the_next_user_of_the_shared_plane_finds_it_blank(binaries: Binaries) -> None:
+    default = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}}
+    stuck = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "stuck", "finalizers": ["example.com/a"]}}
+    webhooks = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations"
+    with blank_plane(binaries, scheduler=False) as first:
+        blank = first.client.get(default).body["metadata"]["labels"]
+        assert first.client.create(stuck).accepted
+        assert first.client.replace({**default, "metadata": {"name": "default", "labels": {"a": "b"}}}).accepted
+
+    with blank_plane(binaries, scheduler=False) as second:
+        assert second is first
+        assert 404 == second.client.get(stuck).status
+        assert blank == second.client.get(default).body["metadata"]["labels"]
+        assert second.client.request("POST", webhooks, {"metadata": {"name": "lasting"}}).accepted
+
+    assert not second.log("kube-apiserver").exists(), "an API server that has had a webhook is not used again"

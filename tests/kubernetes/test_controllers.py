@@ -17,7 +17,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fie
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.rollout_status import rollout_status
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, object_path
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import (
     BINDINGS,
@@ -35,7 +36,7 @@ QUIET_SECONDS, TIMEOUT_SECONDS = 3, 90
 
 @pytest.fixture(scope="module")
 def api(binaries: Binaries) -> Iterator[Client]:
-    with ControlPlane(binaries) as plane:
+    with blank_plane(binaries) as plane:
         plane.start_controllers(
             "daemonset", "deployment", "persistentvolume-binder", "replicaset", "resourcequota", "statefulset"
         )

@@ -10,7 +10,8 @@ from contextlib import suppress
 import pytest
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_controllers import isolated, settle
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.devices import (
     ALLOCATIONS,
@@ -36,7 +37,7 @@ def test_pods_get_devices_unless_the_gate_rejects_them(binaries: Binaries) -> No
     for name, case in ALLOCATIONS.items():
         cluster += [resource("v1", "Namespace", name), node(name), device_slice(name, *case.models)]
         release += isolated(name, [*case.claims, app(3, "10m", pod=case.pod)])
-    with ControlPlane(binaries) as plane:
+    with blank_plane(binaries) as plane:
         if plane.client.request("GET", f"/apis/{API}").status == 404:
             pytest.skip(f"Kubernetes {plane.version} does not serve {API}")
         result = run_default(definition=release, cluster_objects=cluster, kubernetes_version=plane.version)

@@ -30,6 +30,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.drains import (
     Manifest,
     Observed,
 )
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 PODS_PER_CLUSTER = 50
 """`--pods` divided by this is the number of clusters: 200 in `make fidelity`."""
@@ -39,7 +40,7 @@ PAUSES = (0.02, 0.5)
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries, scheduler_config=SCHEDULER_CONFIG) as running:
+    with blank_plane(binaries, scheduler_config=SCHEDULER_CONFIG) as running:
         running.start_controllers("deployment", "disruption", "replicaset", "statefulset")
         for name, value in PRIORITIES.items():
             kind = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass"}

@@ -15,7 +15,8 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.health
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons.named import Site, resolve
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.addons import parse_addons
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_addons import installer_of, node
 
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
@@ -40,7 +41,7 @@ def rejection(plane, method, path, body):
 @pytest.fixture(scope="module")
 def plane(binaries):
     """The cluster has had some sites before the add-on. No controller starts its pods."""
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         running.write_kubeconfig()
         must(running.client.create(node("one", "4", "east")))
         for name, (site_annotations, class_name) in OLD_SITES.items():

@@ -22,6 +22,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 SECONDS = 20
 Manifest = dict[str, Any]
@@ -59,7 +60,7 @@ FITTING = pod("fitting", "200m")
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries) as running:
+    with blank_plane(binaries) as running:
         for manifest in (*NODES, pod("placed", "1900m", nodeName="full"), PENDING):
             must(running.client.create(manifest))
         yield running

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.time_zones i
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import COMMAND, workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_manifest_edits import node
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
@@ -37,7 +38,7 @@ def job(**spec: Any) -> Manifest:
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         must(running.client.create(node("n1")))
         for kind, name in (("ConfigMap", "settings"), ("Secret", "db")):
             metadata = {"name": name, "annotations": {"copy": PASSWORD}}

@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 
 SECONDS = 20
@@ -27,7 +28,7 @@ Gate = Callable[..., dict[str, Any]]
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries) as running:
+    with blank_plane(binaries) as running:
         for value in (*faults.NODES, NAMESPACE):
             must(running.client.create(value))
         yield running

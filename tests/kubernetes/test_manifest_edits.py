@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import Cluster, service, workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_manifest import condition_of, pod_of, rules_of
@@ -134,7 +135,7 @@ class Deployer(Cluster):
 
 @pytest.fixture(scope="module")
 def cluster(binaries: Binaries, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployer]:
-    with ControlPlane(binaries) as plane, Tasks() as tasks:
+    with blank_plane(binaries) as plane, Tasks() as tasks:
         high = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 1}
         vm = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "vm"}, "handler": "vm"}
         for value in (*map(node, NODES), high, vm):

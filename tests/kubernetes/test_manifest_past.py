@@ -9,8 +9,9 @@ import json
 import sys
 
 import pytest
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import COMMAND
 from ansible_collections.quorum.kube.tests.kubernetes.test_controllers import settle, unfinished
@@ -22,7 +23,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updat
 
 @pytest.fixture(scope="module")
 def cluster(binaries, tmp_path_factory):
-    with ControlPlane(binaries) as plane, Tasks() as tasks:
+    with blank_plane(binaries) as plane, Tasks() as tasks:
         plane.start_controllers("deployment", "replicaset")
         for name in ("n1", "n2"):
             must(plane.client.create(node(name)))

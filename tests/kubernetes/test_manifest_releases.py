@@ -8,8 +8,9 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.faulty_proxy import FaultyProxy
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_controllers import settle
@@ -23,7 +24,7 @@ ADMISSION = "admissionregistration.k8s.io/v1"
 
 @pytest.fixture(scope="module")
 def plane(binaries):
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         must(running.client.create(node("n1")))
         yield running
 

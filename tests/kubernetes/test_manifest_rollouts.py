@@ -12,7 +12,8 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.rollout_status import rollout_status
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_controllers import settle
@@ -30,7 +31,7 @@ THREE = {"replicas": 3}
 
 @pytest.fixture(scope="module")
 def cluster(binaries: Binaries, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployer]:
-    with ControlPlane(binaries) as plane, Tasks() as tasks:
+    with blank_plane(binaries) as plane, Tasks() as tasks:
         plane.start_controllers("deployment", "replicaset", "statefulset")
         for name in ("n1", "n2", "n3"):
             must(plane.client.create(node(name)))

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.host.metrics_server import label, send
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods.metrics_server import objects
 from ansible_collections.quorum.kube.plugins.modules.internal import metrics_server
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 WORKLOAD = objects({}, {})[:-1]
@@ -23,7 +23,7 @@ LABELS = list(map(label, WORKLOAD))
 
 @pytest.fixture(scope="module")
 def plane(binaries):
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         yield running
 
 

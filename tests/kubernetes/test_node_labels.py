@@ -32,6 +32,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 pytestmark = pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
@@ -47,7 +48,7 @@ Manifest = dict[str, Any]
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         running.write_kubeconfig()
         yield running
 

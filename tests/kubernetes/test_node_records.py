@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.host.admissi
     NODE_RECORDS_NAME,
     enforce_policy,
 )
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 RECORD = "node-labels.quorum.kube/inventory"
@@ -43,7 +43,7 @@ def denial(result):
 
 @pytest.fixture(scope="module")
 def host(binaries, tmp_path_factory):
-    with ControlPlane(binaries, scheduler=False) as plane:
+    with blank_plane(binaries, scheduler=False) as plane:
         node, binary = FakeHost(tmp_path_factory.mktemp("host")), binaries.kube_apiserver.with_name("kubectl")
         node.add_script("kubectl", f'exec {binary} "$@" --kubeconfig={plane.write_kubeconfig()} --cache-dir=cache')
         node.clock = time

@@ -21,6 +21,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import TIMEOUT_SECONDS, reader_token
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 SECRET = "battery-staple"
 SAVED = {key: each for key, each in CUSTOM_KINDS.items() if each.saved is not None}
@@ -30,7 +31,7 @@ LISTENER = {"name": "https", "port": 443, "protocol": "HTTPS", "tls": {"options"
 
 @pytest.fixture(scope="module")
 def plane(binaries: Binaries) -> Iterator[ControlPlane]:
-    with ControlPlane(binaries) as running:
+    with blank_plane(binaries) as running:
         yield running
 
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 import pytest
 from ansible_collections.quorum.kube.tests.kubernetes import totals
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.past_clusters import AT_ONCE, Clusters, Past
 from ansible_collections.quorum.kube.tests.kubernetes.past_events import (
     CLASSES,
@@ -25,6 +25,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.past_events import (
     Removal,
 )
 from ansible_collections.quorum.kube.tests.kubernetes.past_kubelets import is_endless
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 
 PODS_PER_RELEASE, PODS_PER_LOSS, PODS_PER_REMOVAL = 33, 66, 166
 """`--pods` divided by these is the number of clusters: 303, 151 and 60 in `make fidelity`."""
@@ -65,7 +66,7 @@ class Trial(NamedTuple):
 
 @pytest.fixture(scope="module")
 def clusters(binaries: Binaries) -> Iterator[Clusters]:
-    with ControlPlane(binaries, scheduler=False) as plane:
+    with blank_plane(binaries, scheduler=False) as plane:
         for priority_class in CLASSES:
             must(plane.client.create(priority_class))
         with closing(Clusters(plane)) as running:

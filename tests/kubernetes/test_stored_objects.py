@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fie
 from ansible_collections.quorum.kube.tests.kubernetes import totals
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_addons import FETCH
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import Cluster, workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_manifest_edits import (
@@ -127,7 +128,7 @@ class Tools(Cluster):
 
 @pytest.fixture(scope="module")
 def tools(binaries: Binaries, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tools]:
-    with ControlPlane(binaries, scheduler=False) as plane:
+    with blank_plane(binaries, scheduler=False) as plane:
         yield Tools(plane, tmp_path_factory.mktemp("tools"))
 
 

@@ -18,8 +18,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.host.admissi
 from ansible_collections.quorum.kube.plugins.module_utils._security.tenant_policies import TENANT_POLICIES
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.tests.kubernetes.client import object_path
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.hostile_tenant import MERGE
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 ROLE, ENFORCE = "node-role.kubernetes.io/control-plane", "pod-security.kubernetes.io/enforce"
@@ -92,7 +93,7 @@ def rejecting(response):
 
 @pytest.fixture(scope="module")
 def plane(binaries):
-    with ControlPlane(binaries, scheduler=False) as started:
+    with blank_plane(binaries, scheduler=False) as started:
         for item in (
             *(manifest("Namespace", name, labels=labels) for name, labels in NAMESPACES.items()),
             manifest("Node", "tainted", labels={ROLE: ""}, taints=[{"key": ROLE, "effect": "NoSchedule"}]),

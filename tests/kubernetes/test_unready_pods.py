@@ -9,7 +9,8 @@ from collections import Counter
 
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import object_path
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_controllers import (
     MERGE,
     apply,
@@ -36,7 +37,7 @@ def release(image: str) -> list[Manifest]:
 
 
 def test_a_rollout_starts_unless_the_gate_warns(binaries: Binaries) -> None:
-    with ControlPlane(binaries) as plane:
+    with blank_plane(binaries) as plane:
         api = plane.client
         plane.start_controllers("daemonset", "statefulset")
         apply(api, [node("alive"), node("dead"), *release("app:1")])
@@ -66,7 +67,7 @@ def test_a_stateful_set_scales_unless_the_gate_warns(binaries: Binaries) -> None
     """Each has three pods, of which the second is unready."""
     wanted = {"up": 4, "down": 2, "below": 1, "same": 3}
     scaled = [app(replicas, "10m", name, "StatefulSet") for name, replicas in wanted.items()]
-    with ControlPlane(binaries) as plane:
+    with blank_plane(binaries) as plane:
         api = plane.client
         plane.start_controllers("statefulset")
         apply(api, [node("n1"), *(app(3, "10m", name, "StatefulSet") for name in wanted)])

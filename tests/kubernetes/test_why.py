@@ -10,8 +10,9 @@ import stat
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import GROUP, reader_token, wait_for_permission
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_live import node
 
 SECRET = "battery-staple"
@@ -20,7 +21,7 @@ ENDED = {"reason": "OOMKilled", "exitCode": 137, "message": SECRET}
 
 @pytest.fixture(scope="module")
 def plane(binaries):
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         client = running.client
         must(client.create(node("small", "1")))
         env = [{"name": "JAVA_OPTS", "value": f"-Dkey={SECRET} -Xmx2g"}, {"name": "KEY", "value": SECRET}]

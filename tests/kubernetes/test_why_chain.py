@@ -22,9 +22,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.tenant_polic
     tenant_policy,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import HOST, ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import HOST, must
 from ansible_collections.quorum.kube.tests.kubernetes.crowded import wait_for
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token, wait_for_permission
+from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_live import node
 from ansible_collections.quorum.kube.tests.unit.plugins.tls_server import tls_server
 
@@ -151,7 +152,7 @@ def set_status(plane, app, is_ready, **container):
 
 @pytest.fixture(scope="module")
 def plane(binaries, kubelet):
-    with ControlPlane(binaries, scheduler=False) as running:
+    with blank_plane(binaries, scheduler=False) as running:
         running.start_controllers(*CONTROLLERS.split())
         worker, control_plane = node("worker", "4"), node("cp", "4", taints=[{"key": ROLE, "effect": "NoSchedule"}])
         worker["status"]["addresses"] = [{"type": "InternalIP", "address": HOST}]
