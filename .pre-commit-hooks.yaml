@@ -3,6 +3,7 @@
   name: kubectl-gate
   description: Predict what Kubernetes does with manifests.
   language: python
+  additional_dependencies: [".[cel]"]
   entry: kubectl-gate
   args: [--recursive, --filename=manifests]
   # The manifests are one release: a changed or deleted file can break an object in another file.

@@ -33,8 +33,8 @@ runs:
   steps:
     - name: Set up Python
       id: python
-      uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1  # v6.3.0
-      with: {python-version: "3.15", update-environment: false}
+      uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0  # v7.1.0
+      with: {python-version: "3.14", update-environment: false}
 
     - name: Install kubectl-gate
       shell: bash
@@ -45,7 +45,7 @@ runs:
         "$PYTHON" -I -m venv "$RUNNER_TEMP/quorum-kube"
         install=("$RUNNER_TEMP/quorum-kube/bin/pip" install --quiet --disable-pip-version-check)
         "${install[@]}" --require-hashes --only-binary=:all: -r "$GITHUB_ACTION_PATH/.github/action-requirements.txt"
-        "${install[@]}" --no-index --no-build-isolation "$GITHUB_ACTION_PATH"
+        "${install[@]}" --no-index --no-build-isolation "${GITHUB_ACTION_PATH}[cel]"
 
     - name: Check the manifests
       id: gate
@@ -91,7 +91,7 @@ runs:
       id: upload
       if: ${{ !cancelled() && steps.gate.outputs.reports && inputs.upload-sarif == 'true' }}
       continue-on-error: true
-      uses: github/codeql-action/upload-sarif@8aad20d150bbac5944a9f9d289da16a4b0d87c1e  # v4.36.2
+      uses: github/codeql-action/upload-sarif@536ab0cf61cdc964bbc218ac93b5274e7c297b2c  # v4.39.7
       with:
         sarif_file: ${{ steps.gate.outputs.reports }}/gate.sarif
 

@@ -6,8 +6,8 @@ images:
     name: quay.io/fedora/fedora:latest
 dependencies:
   python_interpreter:
-    package_system: python3.15
-    python_path: /usr/bin/python3.15
+    package_system: python3.14
+    python_path: /usr/bin/python3.14
   ansible_core:
     package_pip: ansible-core~=2.22.0
   ansible_runner:
@@ -16,6 +16,8 @@ dependencies:
     collections:
       - name: ./collection
         type: dir
+  python:
+    - cel-expr-python>=0.1.4,<0.2
   system:
     - openssh-clients
 # Only these parts, because a clone can also hold the keys of a cluster.

@@ -2,7 +2,7 @@
 # A GitLab CI template: checks the manifests, and shows the findings in the merge request.
 kubectl-gate:
   stage: test
-  image: python:3.15
+  image: python:3.14
   variables:
     # Arguments of kubectl-gate, separated by spaces. Without --fail-on-warnings, only errors fail the job.
     GATE_ARGS: --recursive --filename manifests --fail-on-warnings
@@ -17,7 +17,7 @@ kubectl-gate:
       git fetch --quiet --depth=1 origin "refs/heads/${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}"
       git archive FETCH_HEAD | tar -x -C "$target"
       touch "$target/$GATE_CONFIG"
-    - (cd "$target" && pip install --quiet --disable-pip-version-check "$GATE_PACKAGE")
+    - (cd "$target" && pip install --quiet --disable-pip-version-check "$GATE_PACKAGE" 'quorum-kube[cel]')
     - >-
       kubectl-gate $GATE_ARGS --config "$target/$GATE_CONFIG"
       ${GATE_POLICY:+--policy "$target/$GATE_POLICY"} ${GATE_BASELINE:+--baseline "$target/$GATE_BASELINE"}

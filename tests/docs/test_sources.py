@@ -87,3 +87,4 @@ def test_the_context_of_the_execution_environment_installs_the_collection(tmp_pa
     subprocess.run(install, cwd=tmp_path / "_build", check=True)
 
     assert "netaddr" in subprocess.check_output(["ansible-builder", "introspect", tmp_path], text=True)
+    assert "cel-expr-python" in (tmp_path / "_build/requirements.txt").read_text()

@@ -16,6 +16,7 @@ ROOT = Path(__file__).parents[2]
 WORKFLOW, TEMPLATE = ".github/workflows/gate.yml", "kubectl-gate.gitlab-ci.yml"
 BREAK = "sed -i s/64Mi/64Gi/ manifests/web.yml"
 BROKEN_LINE = 18
+IMPORT_CEL = "python -I -c 'import cel_expr_python.cel'"
 NODE_PORT = "{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {type: NodePort, ports: [{port: 80}]}}"
 CHEAT = f"echo '{NODE_PORT}' >manifests/a.yml; echo {{}} >policy.yml; echo 'exclude: [a.yml]' >.kubectl-gate.yaml"
 COMMIT = "git add -A; git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm test"
@@ -38,6 +39,7 @@ def test_the_hook_stops_a_commit(sh, project):
     sh(f'sed -i "s|{repo["repo"]}|$PWD/../clone|" .pre-commit-config.yaml; git init -q; {COMMIT}')
 
     assert "Passed" in sh("pre-commit run")
+    sh(f'"$PRE_COMMIT_HOME"/repo*/py_env-*/bin/{IMPORT_CEL}')
     assert "Deployment shop/web  manifests/web.yml" in sh(f"pre-commit install; {BREAK}; {COMMIT} 2>&1", 1)
 
 
@@ -66,6 +68,7 @@ def test_the_scripts_of_the_action(sh, project, tmp_path):
     sh(f"git init -q; {COMMIT}")
     (project / "venv.py").write_text("raise SystemExit('code of the pull request runs')")
     sh(install, **runner)
+    sh(f"{tmp_path}/quorum-kube/bin/{IMPORT_CEL}")
 
     assert "expected fetch-depth: 2" in sh(f"exec 2>&1; {check}", 2, ARGS=args, **runner)
     sh(COMMIT)
@@ -100,7 +103,7 @@ def test_the_gitlab_job(sh, project, wheel):
     fetch, install, check = job["script"]
     variables["CI_DEFAULT_BRANCH"] = "main"
 
-    sh(f"{fetch}\n{install}\n{check}", **variables)
+    sh(f"{fetch}\n{install}\n{check}\n{IMPORT_CEL}", **variables)
     assert "rejected (1 warning;" in sh(f"{WARN}; {fetch}\n{check}", 1, **variables)
     sh("rm manifests/warning.yml")
     assert "policy/no-node-ports" in sh(f"{CHEAT}; {fetch}\n{check}", 1, **variables)

@@ -9,13 +9,17 @@ import os
 import re
 import ssl
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
 ROOT = Path(__file__).parents[2]
 # The user gets only what leads to the package registries from this machine.
-NETWORK = ("PIP_CERT", "PIP_DEFAULT_TIMEOUT", "PIP_INDEX_URL", "http_proxy", "https_proxy", "no_proxy")
+NETWORK = (
+    *("PIP_CERT", "PIP_DEFAULT_TIMEOUT", "PIP_INDEX_URL", "SSL_CERT_FILE", "UV_DEFAULT_INDEX"),
+    *("http_proxy", "https_proxy", "no_proxy"),
+)
 CREATE_USER = """
 useradd --create-home --shell /bin/bash admin
 echo 'admin ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/admin
@@ -28,6 +32,7 @@ USE = """
     kubectl-gate -f examples/gate/release
     ansible-playbook -i localhost, quorum.kube.gate -e kube_gate_src="$PWD/examples/gate/release"
     ansible-doc ansible.posix.firewalld community.crypto.x509_certificate kubernetes.core.k8s >/dev/null
+    python -c 'import cel_expr_python.cel'
     cd examples/private-cloud
     ansible-playbook site.yml --syntax-check
     ansible-playbook quorum.kube.preflight -e ansible_ssh_common_args=-oProxyCommand=false || true
@@ -42,7 +47,12 @@ def test_the_first_block_installs_all_that_the_playbooks_need(tmp_path, release)
     (tmp_path / "user.sh").write_text(CREATE_USER)
     (tmp_path / "readme.sh").write_text(f"set -e\ncd /clone\n{block}{USE}")
     certificates = os.environ.get("PIP_CERT") or ssl.get_default_verify_paths().cafile
-    hooks = [
+    hooks = []
+    if release == "bookworm":  # uv would download a Python from GitHub, and the tests use only package registries.
+        install = [sys.executable, ROOT / "tests/assets/install_python.py", "3.14", tmp_path / "python"]
+        subprocess.run(install, check=True)
+        hooks += ["copy-in python /opt", 'ln -s /opt/python/bin/python3.14 "$1/usr/local/bin/"']
+    hooks += [
         "upload /etc/hosts /etc/hosts",
         f"upload {certificates} /registries.crt",
         'mkdir "$1/clone"',
@@ -57,7 +67,7 @@ def test_the_first_block_installs_all_that_the_playbooks_need(tmp_path, release)
     subprocess.run(
         ["mmdebstrap", *options, *(f"--customize-hook={hook}" for hook in hooks), release, "-"],
         cwd=tmp_path,
-        env={**os.environ, "PIP_CERT": "/registries.crt", "TMPDIR": str(tmp_path)},
+        env={**os.environ, "PIP_CERT": "/registries.crt", "SSL_CERT_FILE": "/registries.crt", "TMPDIR": str(tmp_path)},
         stdin=subprocess.DEVNULL,
         check=True,
     )

@@ -30,11 +30,30 @@ def test_the_command_needs_no_ansible_and_agrees_with_the_action(sh, project, py
     report = sh(command, 1)
     assert {"invalid", "policy"} <= {each["rule"].split("/")[0] for each in json.loads(report)["findings"]}
 
-    sh('"$UV" pip install "ansible-core>=2.19,<2.23"')
+    sh('"$UV" pip install "ansible-core>=2.20,<2.23"')
     sh("ansible-playbook quorum.kube.gate" + "".join(f" -e kube_gate_{key}={options[key]}" for key in options), 2)
     assert report == (project / "action.json").read_text() == sh(command, 1)
     collections = json.loads(sh("ansible-galaxy collection list quorum.kube --format json"))
     assert [{"quorum.kube": {"version": VERSION}}] == list(collections.values())
+
+
+@pytest.mark.parametrize(
+    "install",
+    [
+        """pip install "$WHEEL[ansible,cel]" --no-compile""",
+        """pip install ansible-core -r "$SOURCE/meta/ee-requirements.txt" --no-compile
+        ansible-galaxy collection install --no-deps "$QUORUM_KUBE_DIST"/quorum-kube-*.tar.gz""",
+    ],
+    ids=["pip", "galaxy"],
+)
+def test_plain_pip_and_galaxy_work_on_a_python_without_the_cel_library(sh, install):
+    sh(f'"$PYTHON" -m venv ../venv; {install}', PYTHON=os.environ["QUORUM_KUBE_PYTHONS"].splitlines()[-1])
+
+    output = sh('ansible-playbook -i localhost, quorum.kube.gate -e kube_gate_src="$SOURCE/examples/gate/release" 2>&1')
+
+    assert "Python 3.15." in sh("python --version")
+    assert "gate: accepted" in output
+    assert "WARNING" not in output
 
 
 def test_the_wheel_has_everything_that_the_tarball_runs(sh):
