@@ -28,7 +28,7 @@ shell: ## Start your shell with ansible-core, the tools and this checkout's coll
 test: ## Run the tests for every change: lint, types, unit tests, golden files, the gate against kube-apiserver. Needs no root (STEPS="lint unit")
 	@.ci/pipeline test $(STEPS)
 
-test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, jsonnet, the oldest Python and libraries
+test-more: ## Run the second phase of CI: playbooks on simulated hosts, tests/kubernetes, the integration tests, the hosts' code on Python 3.9, the oldest ansible-core and libraries
 	@.ci/pipeline test-more $(STEPS)
 
 test-all: ## Run the checks without hosts that CI leaves out (only some: STEPS="sanity ansible-lint")
@@ -70,7 +70,7 @@ playbooks: ## Run the playbooks on simulated hosts, also on ones that lie (ARGS=
 integration: ## Test modules, filters and their documented examples in plays (ARGS=… goes to ansible-test integration)
 	@$(WITH_PROGRESS) .ci/integration $(ARGS)
 
-sanity: ## Run ansible-test sanity on ansible-core 2.19 to 2.22 (CORES="2.19 2.20" runs every check on these versions)
+sanity: ## Run ansible-test sanity on ansible-core 2.20 to 2.22 (CORES="2.20 2.21" runs every check on these versions)
 	@$(WITH_PROGRESS) .ci/sanity
 
 dist: ## Build the tarball, the wheel and the sdist into dist/, reproducibly

@@ -6,7 +6,7 @@ CACHE=$(realpath -ms "${QUORUM_KUBE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quoru
 export QUORUM_KUBE_CACHE=$CACHE
 mkdir -p "$CACHE"
 # The checks run with the newest ansible-core, on the Python of .python-version. Some repeat with the oldest one.
-OLDEST_CORE=2.19 NEWEST_CORE=2.22
+OLDEST_CORE=2.20 NEWEST_CORE=2.22
 # Python packages are installed without bytecode, so Python must be allowed to write it on first use.
 unset PYTHONDONTWRITEBYTECODE
 
@@ -52,13 +52,11 @@ python_for() {
     if [ -x "$cached" ]; then echo "$cached"; else installed_python "$1"; fi
 }
 
-# need_python VERSION… prints the first of these Pythons that this machine has. Without any, it installs the first from conda-forge.
+# need_python VERSION prints the path of that Python. If this machine has none, it comes from conda-forge.
 need_python() (
     exec 8>"$CACHE/.lock-python"
     flock 8
-    for version; do
-        if python_for "$version" | grep .; then exit; fi
-    done
+    if python_for "$1" | grep .; then exit; fi
     "$(tools_venv)/bin/python" "$CHECKOUT/tests/assets/install_python.py" "$1" "$CACHE/python/$1" >&2 \
         || die "Python $1 is needed, and cannot be installed from conda-forge; install it yourself"
     python_for "$1"
@@ -67,8 +65,8 @@ need_python() (
 # python_of_core 2.21 prints the interpreter that runs this ansible-core as controller.
 python_of_core() {
     case $1 in
-        2.19) need_python 3.11 3.12 3.13 ;;
-        2.20|2.21|2.22) need_python "$(<"$CHECKOUT/.python-version")" ;;
+        2.20) need_python 3.12 ;;
+        2.21|2.22) need_python "$(<"$CHECKOUT/.python-version")" ;;
         *) die "no such ansible-core: $1 (expected $OLDEST_CORE to $NEWEST_CORE)" ;;
     esac
 }
@@ -158,12 +156,6 @@ use_venv() {
     ANSIBLE_COLLECTIONS_PATH=$(linked_tree)
     # The playbooks require this. Users have it in the ansible.cfg of their project.
     export PATH ANSIBLE_COLLECTIONS_PATH ANSIBLE_INJECT_FACT_VARS=false
-}
-
-# use_ansible_caches DIR lets ansible-playbook keep what it compiles in that new directory, which saves a fifth of its CPU time.
-use_ansible_caches() {
-    mkdir "$1"
-    export PYTHONPATH=$CHECKOUT/molecule/lab/controller QUORUM_ANSIBLE_CACHE=$1
 }
 
 # linked_tree prints a collections path in which quorum.kube is a link to the checkout (for ansible-playbook and linters).

@@ -19,6 +19,7 @@ from quorum_ci.runner import (
     State,
     Step,
     closing_line,
+    cpu_line,
     duration,
     failed_lines,
     minutes_line,
@@ -64,7 +65,7 @@ def main() -> int:
     if name == "demo":
         print(f"demo: {f'the step {failed} failed after' if failed else 'done in'} {duration(seconds)}")
     elif name != "exec":
-        print(*skipped_lines(jobs), *failed_lines(jobs), minutes_line(jobs), sep="\n")
+        print(*skipped_lines(jobs), *failed_lines(jobs), minutes_line(jobs), cpu_line(jobs), sep="\n")
         if failed:
             print(f'To repeat the failed steps: make {name} STEPS="{failed}"')
         print(closing_line(jobs, seconds))

@@ -1,5 +1,5 @@
 ---
-requires_ansible: ">=2.19.0"
+requires_ansible: ">=2.20.0"
 plugin_routing:
   modules:
     affinity_info: &gate_info

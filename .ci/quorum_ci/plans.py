@@ -15,11 +15,10 @@ PREBUILT = {"QUORUM_KUBE_PREBUILT": "yes"}
 TURNS = "test_no_field_does_harm_in_its_turn"
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$NEWEST_CORE"')
-OLDEST_PYTHON = Step("oldest-python", '. .ci/lib.sh; venv "$OLDEST_CORE"')
 
 
-def check(name: str, command: str, *needs: str, **env: str) -> Step:
-    return Step(name, command, ["python", *needs], CHECKS, env=env)
+def check(name: str, command: str, **env: str) -> Step:
+    return Step(name, command, ["python"], CHECKS, env=env)
 
 
 DEMO_LAB = (
@@ -42,34 +41,31 @@ DEMO = (
 # For every change. These need no root, and start no host.
 TEST = (
     PYTHON,
-    OLDEST_PYTHON,
     check("unit", ".ci/unit --quick"),
     check("gate", ".ci/kubernetes --gate", **PREBUILT),
-    check("guards", ".ci/playbooks --quick --numprocesses=0 -m quick", "oldest-python"),
+    check("guards", ".ci/playbooks --numprocesses=0 -m quick"),
     check("lint", ".ci/lint"),
 )
 # The second phase of .ci/run.
 TEST_MORE = (
     PYTHON,
-    OLDEST_PYTHON,
     Step("kubernetes", ".ci/kubernetes --others --durations=20", ["python"], env=PREBUILT),
-    check("playbooks", f".ci/playbooks --quick --durations=20 -m 'not quick' -k 'not {TURNS}'", "oldest-python"),
-    check("oldest-unit", ". .ci/lib.sh; QUORUM_KUBE_CORE=$OLDEST_CORE .ci/unit --quick", "oldest-python"),
+    check("playbooks", f".ci/playbooks --durations=20 -m 'not quick' -k 'not {TURNS}'"),
+    check("hosts-unit", ".ci/unit --hosts"),
     check("integration", ".ci/integration --quick"),
-    check("jsonnet", ".ci/unit --jsonnet"),
-    check("oldest", ".ci/oldest", "oldest-python", **PREBUILT),
+    check("oldest", ".ci/oldest", **PREBUILT),
 )
 # The checks without hosts that .ci/run leaves out. The longest come first, so that none runs alone at the end.
 TEST_ALL = (
     PYTHON,
-    OLDEST_PYTHON,
     check("kubernetes", ".ci/kubernetes"),
     check("docs", ".ci/docs --check"),
-    check("turns", f".ci/playbooks --quick -k {TURNS}", "oldest-python"),
+    check("turns", f".ci/playbooks -k {TURNS}"),
     check("sanity", ".ci/sanity --quick"),
-    check("ansible-lint", ".ci/ansible-lint --quick", "oldest-python"),
+    check("ansible-lint", ".ci/ansible-lint --quick"),
     check("reports", ".ci/reports"),
     check("package", ".ci/package"),
+    check("jsonnet", ".ci/unit --jsonnet"),
     check("offline", ".ci/offline"),
     check("next-debian", ".ci/next-debian"),
 )
@@ -85,11 +81,8 @@ SCENARIOS = (
 # For a release: the checks on every Python up to 3.14 and every ansible-core.
 TEST_MATRIX = (
     PYTHON,
-    OLDEST_PYTHON,
-    *(
-        check(name, f".ci/{name}", "oldest-python")
-        for name in ("sanity", "unit", "playbooks", "ansible-lint", "integration")
-    ),
+    *(check(name, f".ci/{name}") for name in ("sanity", "unit", "ansible-lint", "integration")),
+    check("survey", ". .ci/lib.sh; QUORUM_KUBE_CORE=$OLDEST_CORE .ci/playbooks tests/playbooks/survey"),
 )
 
 PLANS = {

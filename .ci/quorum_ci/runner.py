@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import resource
 import signal
 import subprocess
 import time
@@ -67,14 +68,17 @@ class Display(Protocol):
 
 
 class Job:
-    """One run of a step. `started` is a time of the monotonic clock."""
+    """One run of a step. `started` is a time of the monotonic clock.
+
+    `cpu_seconds` counts the step's processes that have ended, but not the hosts of a lab.
+    """
 
     def __init__(self, step: Step, logs: Path) -> None:
         self.step = step
         self.log = logs / (re.sub(r"[^\w.]+", "-", step.name) + ".log")
         self.state = State.WAITING
         self.output = Output()
-        self.started = self.seconds = 0.0
+        self.started = self.seconds = self.cpu_seconds = 0.0
         self._offset = 0
 
     def start(self) -> None:
@@ -96,7 +100,9 @@ class Job:
 
     def poll(self, display: Display) -> None:
         """Read the new output, and update the state."""
+        before = _cpu_seconds_of_children()
         code = self._process.poll()
+        self.cpu_seconds += _cpu_seconds_of_children() - before
         self.seconds = time.monotonic() - self.started
         with self.log.open("rb") as log:
             log.seek(self._offset)
@@ -174,6 +180,12 @@ def minutes_line(jobs: Sequence[Job]) -> str:
     return "Minutes: " + ", ".join(f"{job.step.name} {duration(job.seconds)}" for job in jobs if job.started)
 
 
+def cpu_line(jobs: Sequence[Job]) -> str:
+    """Return the CPU time of each step, the largest first."""
+    ran = sorted((job for job in jobs if job.started), key=lambda job: -job.cpu_seconds)
+    return "CPU seconds: " + ", ".join(f"{job.step.name} {job.cpu_seconds:.0f}" for job in ran)
+
+
 def closing_line(jobs: Sequence[Job], seconds: float) -> str:
     """Return the sum of all tests in pytest's format. A step that does not pass counts as at least one failure."""
     total: Counter[str] = Counter()
@@ -187,6 +199,12 @@ def closing_line(jobs: Sequence[Job], seconds: float) -> str:
 def duration(seconds: float) -> str:
     """Return minutes and seconds, such as 3:07."""
     return f"{int(seconds) // 60}:{int(seconds) % 60:02}"
+
+
+def _cpu_seconds_of_children() -> float:
+    """Return the CPU time of all descendants that have been waited for."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 def _in_state(jobs: Sequence[Job], *states: State) -> list[Job]:

@@ -16,7 +16,7 @@ jobs:
     env:
       QUORUM_KUBE_CACHE: /var/tmp/quorum.kube
     steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:
           persist-credentials: false
       - name: Run the three phases as root, which the lab needs
@@ -31,7 +31,7 @@ jobs:
     env:
       STEP: ${{ matrix.step }}
     steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:
           persist-credentials: false
       - run: make test-all "STEPS=$STEP"

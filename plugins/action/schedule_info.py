@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import sys
-from contextlib import chdir  # type: ignore[attr-defined]  # The controller has Python 3.11.
+from contextlib import chdir
 from importlib import import_module
 from typing import Any
 

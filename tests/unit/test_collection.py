@@ -167,8 +167,8 @@ def test_the_readme_and_the_execution_environment_name_the_same_python_packages(
 
 
 def test_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning():
-    (limit,) = re.findall(r"cryptography<\d+", (ROOT / "tests/requirements/core-2.19.txt").read_text(encoding="utf-8"))
-    paths = ("docs/install.md", "pyproject.toml")
+    (limit,) = re.findall(r"cryptography<\d+", (ROOT / "tests/requirements/core-2.22.txt").read_text(encoding="utf-8"))
+    paths = ("meta/ee-requirements.txt", "pyproject.toml")
 
     assert [] == [path for path in paths if limit not in (ROOT / path).read_text(encoding="utf-8")]
 

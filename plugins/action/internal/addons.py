@@ -112,7 +112,7 @@ class ActionModule(ActionBase):
                     yield addon, installer.install(resolve(addon, site))
                 else:
                     yield addon, installer.remove(addon.name)
-            except (AddonError, InputError) as error:  # noqa: PERF203
+            except (AddonError, InputError) as error:
                 raise AddonError(f"the add-on {addon.name}: {error}") from None
 
     def _announce(self, name: str, difference: Difference) -> None:

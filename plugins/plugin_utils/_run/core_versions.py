@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible import release
 
-TESTED = ("2.19", "2.20", "2.21", "2.22")
+TESTED = ("2.20", "2.21", "2.22")
 
 
 def untested_core() -> str | None:

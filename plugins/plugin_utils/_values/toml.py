@@ -7,10 +7,9 @@ from __future__ import annotations
 
 import json
 import re
+import tomllib
 from collections.abc import Mapping
 from typing import Any
-
-import tomllib  # type: ignore[import-not-found]  # mypy checks for Python 3.10, but the controller has 3.11
 
 _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 

@@ -3,7 +3,7 @@ galaxy_info:
   author: The quorum.kube authors
   description: Add the cluster's hosts to /etc/hosts
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.20"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

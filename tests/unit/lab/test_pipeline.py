@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from pathlib import Path
 
@@ -78,6 +79,14 @@ def test_the_summary_has_the_minutes_of_each_step_that_has_run(run):
     jobs[0].seconds, jobs[2].seconds = 75, 3
 
     assert "Minutes: a 1:15, c 0:03" == runner.minutes_line(jobs)
+
+
+def test_the_summary_has_the_cpu_time_of_each_step_with_its_children(run):
+    work = f"{sys.executable} -c 'import time\nwhile time.process_time() < 1: pass'; true"
+
+    jobs, _display = run(Step("idle", "true"), Step("busy", work), Step("late", "true", ["busy"]))
+
+    assert re.fullmatch(r"CPU seconds: busy 1, (idle 0, late|late 0, idle) 0", runner.cpu_line(jobs))
 
 
 def test_notes_and_verbose_output_reach_the_console_in_whole_lines(run):

@@ -38,7 +38,7 @@ def take_over(client: Client, result: GateResult, manager: str) -> Iterator[Find
                 _remove_entries(client, each, manager)
             if (each.subject.api_version, each.subject.kind) == ("v1", "Secret"):
                 _remove_old_values(client, each, manager)
-        except StatusError as error:  # noqa: PERF203
+        except StatusError as error:
             yield _warning(each, str(error))
         except InputError as error:
             yield _warning(each, error.problems[0].found)

@@ -47,7 +47,7 @@ def send(client: Client, objects: Sequence[ObjectResult], options: GateOptions, 
                 yield each
             else:
                 yield each._replace(error=ApiError.for_unknown_kind(each.manifest))
-        except StatusError as error:  # noqa: PERF203
+        except StatusError as error:
             yield _rejected(each, error, check)
 
 

@@ -90,7 +90,7 @@ class Renderer:
         while True:
             try:
                 return self._run(*flags)
-            except BuildError as error:  # noqa: PERF203
+            except BuildError as error:
                 if not (apis := self._missing_apis(error, flags)):
                     raise self._refused_assumption(error, flags) or error from None
                 self.apis += apis

@@ -1,5 +1,4 @@
 ---
-# The unit tests of the lying host run on ansible-core 2.19, which does not have this fault.
 - name: A host cannot replace the item of a loop
   hosts: "{{ {'kube_load_balancer': ['lb-1']} | quorum.kube.cluster_hosts }}"
   gather_facts: false

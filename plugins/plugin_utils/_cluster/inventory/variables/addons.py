@@ -101,7 +101,7 @@ def _parse_entry(entry: Any, errors: list[tuple[str, str]]) -> Addon:
                 fields[key] = _PARSERS[key](value)
             else:
                 errors.append((f"unknown key {key!r}", f"some of {', '.join(_PARSERS)}"))
-        except InvalidValueError as error:  # noqa: PERF203
+        except InvalidValueError as error:
             errors.append((f"{key} is {error.args[0]}", error.args[1]))
     addon = Addon(**fields)
     if addon.name in NAMED_ADDONS and not any(key in entry for key in _SOURCES):

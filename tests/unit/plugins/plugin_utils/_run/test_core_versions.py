@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._run.core_versions imp
 
 @pytest.mark.parametrize(
     ("version", "expected"),
-    [("2.19.0", None), ("2.22.1rc1", None), ("2.99.0.dev0", "2.99"), ("2.190.1", "2.190"), ("3.0.0", "3.0")],
+    [("2.20.0", None), ("2.22.1rc1", None), ("2.99.0.dev0", "2.99"), ("2.200.1", "2.200"), ("3.0.0", "3.0")],
 )
 def test_only_the_minor_version_counts(monkeypatch, version, expected):
     monkeypatch.setattr(release, "__version__", version)
