@@ -135,10 +135,7 @@ class Cluster(NodeIndex):
             column.add(number, -delta * pod_info.requests.get(resource, 0))
         self._changed_nodes.add(number)
         for port in pod_info.ports:
-            users = self._ports.setdefault((port.protocol, port.number), {}).setdefault(port.bound_address, {})
-            users[number] = users.get(number, 0) + delta
-            if not users[number]:
-                del users[number]
+            self._update_port(port, number, delta)
         for name in pod_info.claim_names:
             self.claim_users[pod.namespace, name] += delta
         if pod_info.spec.get("affinity"):
@@ -149,6 +146,12 @@ class Cluster(NodeIndex):
             for counts, matcher in self._matchers.get(label, ()):
                 if matcher.matches(pod):
                     counts.add(number, delta)
+
+    def _update_port(self, port: HostPort, number: int, delta: int) -> None:
+        users = self._ports.setdefault((port.protocol, port.number), {}).setdefault(port.bound_address, {})
+        users[number] = users.get(number, 0) + delta
+        if not users[number]:
+            del users[number]
 
     def _update_terms(self, pod_info: PodInfo, number: int, delta: int) -> None:
         for term in pod_info.anti_affinity:
