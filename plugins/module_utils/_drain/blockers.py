@@ -14,6 +14,7 @@ from typing import NamedTuple
 from .._base.errors import Problem
 from .._kube.api.selectors import label_selector, selects
 from .._kube.scheduling.cluster.owners import has_custom_owner
+from .._kube.scheduling.simulation.evictions import Budget, stored_budget
 from .drain import Object, controller_kind, is_ready, pods_to_evict
 
 
@@ -48,32 +49,25 @@ def _reasons(pod: Object, budgets: Sequence[Object]) -> Iterator[tuple[str, str,
         yield "no controller would recreate it", "a pod of a workload; delete it, or force the drain", True
     elif phase not in ("Succeeded", "Failed", "Pending"):
         matching = [
-            budget
+            stored_budget(budget)
             for budget in budgets
             if budget["metadata"]["namespace"] == metadata["namespace"]
             and selects(label_selector(budget["spec"].get("selector")), metadata.get("labels", {}))
         ]
-        names = ", ".join(budget["metadata"]["name"] for budget in matching)
         if len(matching) > 1:
+            names = ", ".join(budget.name for budget in matching)
             yield f"the PodDisruptionBudgets {names} all select it", "at most one; change their selectors", True
-        elif matching and not _allows_eviction(matching[0], pod):
-            status = matching[0]["status"]
-            healthy, required, total = (status[key] for key in ("currentHealthy", "desiredHealthy", "expectedPods"))
-            found = f"the PodDisruptionBudget {names} requires {required} of {total} pods, with {healthy} healthy"
-            if has_custom_owner(pod) or has_custom_owner(matching[0]):
-                # Longhorn and CloudNativePG keep a budget at zero until the node is cordoned.
-                expected = "its operator to allow the eviction before the drain times out; read the operator's log"
-                yield found, expected, False
-            elif 0 < total <= required:
-                yield found, "one allowed disruption; add a replica or relax the budget", True
-            else:
-                yield found, "one allowed disruption; check that its pods can run on other nodes", False
+        elif matching and not matching[0].allows(matching[0].healthy, is_ready(pod)):
+            yield matching[0].objection(matching[0].healthy), *_remedy(matching[0], pod)
 
 
-def _allows_eviction(budget: Object, pod: Object) -> bool:
-    status = budget["status"]
-    allows_unhealthy = (
-        budget["spec"].get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
-        or status["currentHealthy"] >= status["desiredHealthy"] > 0
-    )
-    return bool(status["disruptionsAllowed"] or (allows_unhealthy and not is_ready(pod)))
+def _remedy(budget: Budget, pod: Object) -> tuple[str, bool]:
+    """Return what is expected of a budget that rejects an eviction, and whether waiting is useless."""
+    if has_custom_owner(pod) or budget.has_operator:
+        # Longhorn and CloudNativePG keep a budget at zero until the node is cordoned.
+        return "its operator to allow the eviction before the drain times out; read the operator's log", False
+    if budget.has_failed:
+        return "one allowed disruption; use minAvailable with an integer, or remove the budget", True
+    if budget.never_allows:
+        return "one allowed disruption; add a replica or relax the budget", True
+    return "one allowed disruption; check that its pods can run on other nodes", False

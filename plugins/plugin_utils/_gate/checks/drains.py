@@ -157,12 +157,10 @@ def _budget_problem(pod: AffectedPod) -> tuple[str, str]:
     if others:
         names = ", ".join(each.name for each, _healthy in pod.budgets)
         return f"the PodDisruptionBudgets {names} all select it", "change their selectors, so that only one matches"
-    name = f"the PodDisruptionBudget {budget.name}"
+    cause = budget.objection(healthy)
     if budget.expected <= 0:
-        cause = f"{name} allows no eviction, because it cannot determine the number of replicas"
         return cause, "use minAvailable with an integer, or remove the budget"
-    cause = f"{name} requires {budget.desired} of {budget.expected} pods, with {healthy} healthy"
-    if budget.desired >= budget.expected:
+    if budget.never_allows:
         return cause, "relax the budget, for example to maxUnavailable: 1"
     return cause, "repair the pods that are not ready, make room for those that are Pending, or relax the budget"
 

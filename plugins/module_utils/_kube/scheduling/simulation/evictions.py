@@ -44,6 +44,19 @@ class Budget:
     healthy: int
     evicts_unhealthy: bool
     has_operator: bool = False  # A custom resource owns it directly.
+    has_failed: bool = False  # Its controller reports SyncFailed.
+
+    @property
+    def never_allows(self) -> bool:
+        """Whether it rejects the eviction of a ready pod even while all pods are ready."""
+        return self.has_failed or 0 < self.expected <= self.desired
+
+    def objection(self, healthy: int) -> str:
+        """Return why it rejects an eviction."""
+        name = f"the PodDisruptionBudget {self.name}"
+        if self.expected <= 0:
+            return f"{name} allows no eviction, because it cannot determine the number of replicas"
+        return f"{name} requires {self.desired} of {self.expected} pods, with {healthy} healthy"
 
     def disruptions_allowed(self, healthy: int) -> int:
         """Return the value of the status with that many healthy pods (updatePdbStatus)."""
@@ -185,20 +198,24 @@ def _with_controllers(snapshot: Snapshot) -> Iterator[tuple[Document, Controller
         yield document, controllers[owners[0]]
 
 
-def _parse_budget(document: Document, pods: Sequence[Evictable]) -> Budget:
-    """Take the numbers from the status, because only the controller knows the scale of custom resources."""
-    spec, status = mapping(document.get("spec")), mapping(document.get("status"))
-    if any(each.get("reason") == "SyncFailed" for each in mappings(status.get("conditions"))):
-        expected = desired = 0
-    elif status.get("observedGeneration"):
-        expected, desired = int_or_default(status.get("expectedPods")), int_or_default(status.get("desiredHealthy"))
-    else:
-        expected, desired = _expected_pods(spec, pods) or (0, 0)
-    evicts_unhealthy = spec.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
-    healthy = sum(pod.is_healthy for pod in pods)
-    return Budget(
-        namespaced_name(document)[1], expected, desired, healthy, evicts_unhealthy, has_custom_owner(document)
+def stored_budget(document: Document) -> Budget:
+    """Return a budget with the numbers of its status, as the eviction API reads them."""
+    status, policy = mapping(document.get("status")), field_at(document, "spec.unhealthyPodEvictionPolicy")
+    has_failed = any(each.get("reason") == "SyncFailed" for each in mappings(status.get("conditions")))
+    expected, desired = (
+        0 if has_failed else int_or_default(status.get(key)) for key in ("expectedPods", "desiredHealthy")
     )
+    name, healthy = namespaced_name(document)[1], int_or_default(status.get("currentHealthy"))
+    return Budget(name, expected, desired, healthy, policy == "AlwaysAllow", has_custom_owner(document), has_failed)
+
+
+def _parse_budget(document: Document, pods: Sequence[Evictable]) -> Budget:
+    """Prefer the numbers of the status, because only the controller knows the scale of custom resources."""
+    budget = replace(stored_budget(document), healthy=sum(pod.is_healthy for pod in pods))
+    if budget.has_failed or field_at(document, "status.observedGeneration"):
+        return budget
+    expected, desired = _expected_pods(mapping(document.get("spec")), pods) or (0, 0)
+    return replace(budget, expected=expected, desired=desired)
 
 
 def _expected_pods(spec: Document, pods: Sequence[Evictable]) -> Optional[tuple[int, int]]:

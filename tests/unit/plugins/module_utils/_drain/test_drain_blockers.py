@@ -30,12 +30,12 @@ def pod(kind="ReplicaSet", owner="web", phase="Running", ready=True, controller=
     return kube_object("Pod", "web-1", ready=ready, status={"phase": phase}, **metadata)
 
 
-def budget(healthy=2, required=2, total=3, allowed=0, app="web", policy=None, **metadata):
+def budget(healthy=2, required=2, total=3, app="web", policy=None, **metadata):
     status = {
         "currentHealthy": healthy,
         "desiredHealthy": required,
         "expectedPods": total,
-        "disruptionsAllowed": allowed,
+        "disruptionsAllowed": max(healthy - required, 0),
     }
     spec = {"selector": {"matchLabels": {"app": app}}, "unhealthyPodEvictionPolicy": policy}
     return kube_object("PodDisruptionBudget", "budget", spec=spec, status=status, **metadata)
@@ -57,7 +57,7 @@ FREE, WAITS, PERMANENT = [], [False], [True]
         pytest.param(pod("DaemonSet"), [budget()], FREE, id="of a DaemonSet"),
         pytest.param(pod("Node"), [budget()], FREE, id="a static pod"),
         pytest.param(pod(phase="Pending"), [budget()], FREE, id="pending"),
-        pytest.param(pod(), [budget(allowed=1)], FREE, id="an allowed disruption"),
+        pytest.param(pod(), [budget(healthy=3)], FREE, id="an allowed disruption"),
         pytest.param(pod(), [budget()], WAITS, id="another pod is unhealthy"),
         pytest.param(pod(), [budget(total=2)], PERMANENT, id="the budget needs all pods"),
         pytest.param(pod(**OPERATED), [budget(total=2)], WAITS, id="an operator owns the pod"),
@@ -66,7 +66,7 @@ FREE, WAITS, PERMANENT = [], [False], [True]
         pytest.param(pod(), [budget(total=0)], WAITS, id="the budget has no status yet"),
         pytest.param(pod(), [budget(app="db")], FREE, id="the budget of other pods"),
         pytest.param(pod(), [budget(namespace="other")], FREE, id="the budget of another namespace"),
-        pytest.param(pod(), [budget(allowed=1)] * 2, PERMANENT, id="two budgets"),
+        pytest.param(pod(), [budget(healthy=3)] * 2, PERMANENT, id="two budgets"),
         pytest.param(pod(ready=False), [budget()], FREE, id="unhealthy while the budget is met"),
         pytest.param(pod(ready=False), [budget(healthy=1)], WAITS, id="unhealthy while the budget is not met"),
         pytest.param(
@@ -80,6 +80,16 @@ FREE, WAITS, PERMANENT = [], [False], [True]
 )
 def test_a_pod_leaves_or_waits_or_stays(evicted, budgets, expected):
     assert expected == [blocker.permanent for blocker in blockers([evicted], budgets)]
+
+
+def test_a_budget_whose_controller_has_failed_names_that_cause():
+    failed = budget(healthy=0, required=0, total=0)
+    failed["status"]["conditions"] = [{"type": "DisruptionAllowed", "status": "False", "reason": "SyncFailed"}]
+
+    (blocker,) = blockers([pod()], [failed])
+
+    assert blocker.found.endswith("budget allows no eviction, because it cannot determine the number of replicas")
+    assert blocker.permanent
 
 
 def test_only_the_ready_pods_of_evicted_workloads_are_counted():
