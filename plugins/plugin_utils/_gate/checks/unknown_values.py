@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that change before the manifests are applied: those that SOPS has encrypted, and `${VARIABLES}`."""
+"""Values that change before the manifests are applied: those that SOPS has encrypted, and variables."""
 
 from __future__ import annotations
 
@@ -20,6 +20,9 @@ from ..policy.model import UNKNOWN_VALUE
 from ..request.helm_output import document_key
 
 _PLACEHOLDER = re.compile(r"\$\{[_A-Za-z][^{}]*\}|ENC\[AES256_GCM")
+_WITHOUT_BRACES = re.compile(
+    r"(?<!\$)\$[_A-Z][_A-Z0-9]*\b"
+)  # In lowercase, it is rather a variable of nginx or a shell.
 _WITH_DEFAULT = re.compile(r"\$\{[_A-Za-z]\w*:?[=-]([^{}]+)\}")
 Check = Callable[[list[Document]], GateResult]
 
@@ -32,13 +35,13 @@ def check_with_unknown_values(documents: Sequence[Document], check: Check, is_su
     """
     documents = list(map(_as_decrypted, documents))
     result = check(documents)
-    unknown = _about_placeholders(result.findings, documents)
+    unknown = _about_placeholders(result.findings, documents, is_substituted)
     if keys := {document_key(finding.object) for finding, found in unknown.items() if _WITH_DEFAULT.match(found)}:
         for index, document in enumerate(documents):
             if document_key(document) in keys and document.value["kind"] != "Secret":
                 documents[index] = document._replace(value=_with_defaults(document.value))
         result = check(documents)
-        unknown = _about_placeholders(result.findings, documents)
+        unknown = _about_placeholders(result.findings, documents, is_substituted)
     if not unknown:
         return result
     invalid = {(finding.object, finding.field) for finding in unknown if finding.rule == "invalid"}
@@ -47,7 +50,7 @@ def check_with_unknown_values(documents: Sequence[Document], check: Check, is_su
         by_object[finding.object].setdefault(placeholder, finding)
     findings = [finding for finding in result.findings if finding not in unknown]
     findings += (_finding(by_placeholder, is_substituted) for by_placeholder in by_object.values())
-    findings += _hidden_errors(result, invalid, check)
+    findings += _hidden_errors(result, invalid, check, is_substituted)
 
     def known(owner: Any) -> Any:
         return owner._replace(errors=[error for error in owner.errors if (owner.subject, error.field) not in invalid])
@@ -71,7 +74,9 @@ def _with_defaults(value: Any) -> Any:
     return _WITH_DEFAULT.sub(r"\1", value)
 
 
-def _hidden_errors(result: GateResult, unknown: set[tuple[Subject, str]], check: Check) -> Iterator[Finding]:
+def _hidden_errors(
+    result: GateResult, unknown: set[tuple[Subject, str]], check: Check, is_substituted: bool
+) -> Iterator[Finding]:
     """A placeholder in a field that is no string stops the validation of its object, so validate it without that.
 
     Only errors in written values count, because the others may follow from the missing field.
@@ -82,7 +87,7 @@ def _hidden_errors(result: GateResult, unknown: set[tuple[Subject, str]], check:
             known = with_changes(checked.document.value, dict.fromkeys(filter(None, fields), REMOVE))
             documents = [checked.document._replace(value=known)]
             errors = [finding for finding in check(documents).findings if finding.rule == "invalid"]
-            others = _about_placeholders(errors, documents)
+            others = _about_placeholders(errors, documents, is_substituted)
             for error in errors:
                 is_written = error.field and value_at(checked.document.value, error.field) is not None
                 is_near = any(field.startswith(error.field) for field in fields)
@@ -97,8 +102,13 @@ def _as_decrypted(document: Document) -> Document:
     return document._replace(value={key: value for key, value in document.value.items() if key != "sops"})
 
 
-def _about_placeholders(findings: Sequence[Finding], documents: Sequence[Document]) -> dict[Finding, str]:
-    """Return the errors and warnings that a placeholder causes, each with that placeholder."""
+def _about_placeholders(
+    findings: Sequence[Finding], documents: Sequence[Document], is_substituted: bool
+) -> dict[Finding, str]:
+    """Return the errors and warnings that a placeholder causes, each with that placeholder.
+
+    envsubst also replaces `$NAME`, but Flux does not.
+    """
     relevant = [finding for finding in findings if finding.severity != NOTE]
     files = {finding.object.file for finding in relevant}
     values = {document_key(document): document.value for document in documents if document.file in files}
@@ -116,13 +126,22 @@ def _about_placeholders(findings: Sequence[Finding], documents: Sequence[Documen
         if match := next(filter(None, map(_PLACEHOLDER.search, texts)), None):
             # The text around a variable in a Secret may be secret, and so may its default.
             found[finding] = re.sub(r"(:?[=-]).*", r"\1…}", match[0]) if finding.object.kind == "Secret" else match[0]
+        elif is_substituted:
+            continue
+        elif finding.object.kind == "Secret":  # A password may look like a variable.
+            if any(map(_WITHOUT_BRACES.fullmatch, texts)):
+                found[finding] = "$…"
+        elif names := _WITHOUT_BRACES.findall(" ".join(texts)):
+            written = str({**value, "status": None})  # A container runtime's message may have $PATH.
+            if name := next((name for name in names if name in written), ""):
+                found[finding] = name
     return found
 
 
 def _finding(by_placeholder: dict[str, Finding], is_substituted: bool) -> Finding:
     first = next(iter(by_placeholder.values()))
     names = [name if name.startswith("$") else "what SOPS has encrypted" for name in by_placeholder]
-    bare = [name for name in names if re.fullmatch(r"\$\{\w+\}", name)]
+    bare = [name for name in names if re.fullmatch(r"\$(\{\w+\}|\w+|…)", name)]
     if bare and not is_substituted:
         fails = any(finding.severity == ERROR for finding in by_placeholder.values())
         outcome = "it fails" if fails else "it has a fault"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.apply_methods import HOOKS
 from ...api.findings import BLOCKED
 from ...api.objects import field_at, string_map, text
 from ...scheduling.cluster.updates import is_recreated
@@ -30,7 +31,7 @@ def check(context: CheckContext) -> Diagnostics:
     if not context.snapshot:
         return
     for obj in context.by_identity.values():
-        if not obj.is_built_in or (stored := context.stored(obj)) is None:
+        if not obj.is_built_in or (stored := context.stored(obj)) is None or _is_deleted_first(obj.value):
             continue
         alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")
         # The API server reports some changes twice; its last error is the most specific.
@@ -43,6 +44,13 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated(obj.value) or not is_certain)
         if obj.kind == "PersistentVolumeClaim" and not errors and is_expansion(obj.value, stored):
             yield from _check_expansion(context, obj, stored, classes)
+
+
+def _is_deleted_first(manifest: Object) -> bool:
+    """Helm and Argo CD delete a hook before they create it again, unless its delete policy omits that."""
+    annotations = string_map(field_at(manifest, "metadata.annotations"))
+    policies = (annotations.get(f"{hook}-delete-policy") for hook in HOOKS if hook in annotations)
+    return any(not policy or "beforehookcreation" in policy.lower().replace("-", "") for policy in policies)
 
 
 def _check_expansion(context: CheckContext, claim: InputObject, stored: Object, classes: ByName) -> Diagnostics:

@@ -8,9 +8,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Optional
 
+from ...api.edits import Edit, edit, either, value_at
 from ...api.findings import FRAGILE
-from ...api.objects import field_at, text
+from ...api.objects import field_at, items, mapping, text
+from ...api.operators import ROLLOUT
 from ...scheduling.cluster.cache import Cluster
+from ...scheduling.results.replicas import REVISION_LABELS
 from ...scheduling.results.spreading import distribution, missing_soft_keys, spread_wishes
 from ...scheduling.simulation.survival import Survival
 from ..framework.context import CheckContext
@@ -19,6 +22,7 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 MOVE = "evict one of these pods at a time, because the scheduler never moves a running pod"
 REQUIRE = "add a topologySpreadConstraint with whenUnsatisfiable: DoNotSchedule"
+TIGHTEN = "spread the pods over the kind of domain that is lost, with maxSkew: 1 and whenUnsatisfiable: DoNotSchedule"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -57,7 +61,10 @@ def _unmet_wish(cluster: Cluster, workload: Workload, nodes: Sequence[str], stay
         count = f"all {len(nodes)}" if pods.is_together else f"{pods.pods[pods.fullest]} of {len(nodes)}"
         message = f"{count} pods {'run' if stays else 'will run'} {pods.place}, although they ask to be spread"
         fix = MOVE if stays else f"{REQUIRE}: the scheduler weighs a preference against the free room of each node"
-        if field.startswith("topologySpread") and (missing := missing_soft_keys(cluster, workload.pod_info)):
+        constraint = mapping(value_at(workload.spec, field))
+        if constraint.get("whenUnsatisfiable") == "DoNotSchedule":
+            fix = MOVE if stays else _count_only_new_pods(workload, field, items(constraint.get("matchLabelKeys")))
+        elif field.startswith("topologySpread") and (missing := missing_soft_keys(cluster, workload.pod_info)):
             message += f": no node has the label {missing[0]}, which turns off all ScheduleAnyway constraints"
             fix = f"remove the constraint for {missing[0]}, or label the nodes"
         diagnostic = Diagnostic(workload, FRAGILE, workload.field(field), message, fix, note=not pods.is_together)
@@ -65,6 +72,15 @@ def _unmet_wish(cluster: Cluster, workload: Workload, nodes: Sequence[str], stay
             return diagnostic
         uneven = uneven or diagnostic
     return uneven
+
+
+def _count_only_new_pods(workload: Workload, field: str, keys: Sequence[object]) -> str:
+    """A hard constraint also counts the old pods of a rollout, so the new pods alone can be uneven."""
+    later = f"after the rollout, {MOVE}"
+    if workload.kind not in ("Deployment", ROLLOUT) or (label := REVISION_LABELS[workload.kind][0]) in keys:
+        return later
+    advice = f"add {label} to the constraint's matchLabelKeys, so that the old pods of a rollout do not count"
+    return either(Edit(advice, {workload.field(f"{field}.matchLabelKeys"): [*keys, label]}), later)
 
 
 def _total_loss(
@@ -81,7 +97,9 @@ def _total_loss(
                 f"{'run' if stays else 'will run'} on {', '.join(sorted(used))}; by default, their replacements start "
                 "more than five minutes later"
             )
-            fix = REQUIRE if len(nodes) > len(loss.lost) else f"run at least {len(loss.lost) + 1} replicas"
+            fix = TIGHTEN if any(rule.hard for rule in workload.pod_info.spread) else REQUIRE
+            if len(nodes) <= len(loss.lost):
+                fix = edit(f"run at least {len(loss.lost) + 1} replicas", "spec.replicas", len(loss.lost) + 1)
             return Diagnostic(workload, FRAGILE, "", message, fix)
     return None
 

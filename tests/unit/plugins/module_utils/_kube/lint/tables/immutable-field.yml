@@ -11,11 +11,11 @@
       field: spec.selector
       message: 'Invalid value: {"matchLabels":{"a":"b"}}: field is immutable'
       fix: undo the change of spec.selector.matchLabels[c], or delete the Deployment first, or give it a new name
-- case: Helm recreates a hook
+- case: Helm may have kept a hook that has failed
   input:
     - kind: Job
       apiVersion: batch/v1
-      metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}}
+      metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade, helm.sh/hook-delete-policy: hook-succeeded}}
       spec: {template: {spec: {containers: [{name: c, image: new}]}}}
   cluster:
     - {kind: Job, metadata: {name: migrate}, spec: {template: {spec: {containers: [{name: c, image: old}]}}}}
