@@ -26,3 +26,7 @@ security_fixes:
   - >-
     manifest, preflight - an error about a wrong type names the type. It no longer quotes a mapping, a list or the text
     of a file, which can contain passwords.
+bugfixes:
+  - >-
+    manifest - after an outage of the API server, only the object whose request was in flight is `unknown`. The objects
+    that were never sent count as skipped.

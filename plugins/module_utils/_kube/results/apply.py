@@ -49,6 +49,7 @@ class ObjectResult(NamedTuple):
     assumed: bool = False  # The dry run could not test it, because its namespace does not exist yet.
     is_new: bool = False  # The dry run has found no such object.
     is_current: bool = False  # The dry run has returned exactly what is stored, also its managers.
+    is_skipped: bool = False  # The cluster went away before its turn.
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `applied`."""

@@ -61,11 +61,11 @@ class Applier:
             changed = [] if self._deleting else [each for each in applied + results if each.changed]
             results = _with_dependencies(results, changed)
             for _attempt in range(MAX_ATTEMPTS - 1):
-                if not any(map(_is_waiting, results)):
+                if not any(map(_is_waiting, results)) or any(each.is_skipped for each in results):
                     break
                 sleep(RETRY_SECONDS)
                 results = _with_dependencies(_redo(results, _is_waiting, self._send_or_report), changed)
-            applied += map(_give_up, results)
+            applied += (_give_up(each) for each in results if not each.is_skipped)
             if any(each.error for each in results):
                 break
         return applied
@@ -81,14 +81,16 @@ class Applier:
                 yield created._replace(assumed=result.error is not None)
 
     def _send_or_report(self, objects: Sequence[ObjectResult]) -> list[ObjectResult]:
-        """Keep the results so far if the cluster goes away."""
+        """Keep the results so far if the cluster goes away. Only one request was in flight then."""
         results: list[ObjectResult] = []
         try:
             for result in self._send(objects, check=False):
                 results.append(result)  # noqa: PERF402
         except InputError as failure:
             error = ApiError.for_unknown_result(failure.problems[0].found)
-            results += (ObjectResult(each.subject, each.manifest, error=error) for each in objects[len(results) :])
+            in_flight, *unsent = objects[len(results) :]
+            results.append(ObjectResult(in_flight.subject, in_flight.manifest, error=error))
+            results += (ObjectResult(each.subject, each.manifest, is_skipped=True) for each in unsent)
         return results
 
     def _send(self, objects: Sequence[ObjectResult], check: bool) -> Iterable[ObjectResult]:

@@ -172,6 +172,19 @@ def test_an_error_finishes_its_stage_and_skips_the_others():
     assert [("refused", "error", "Pod", "exceeded quota")] == findings(results)
 
 
+def test_after_an_outage_only_the_object_in_flight_is_unknown():
+    objects = [{**CONFIG, "metadata": {"name": name}} for name in "abcd"]
+
+    def goes_away(sent, *arguments):
+        yield from Cluster({})(sent[:1], *arguments)
+        raise InputError([Problem("the live cluster", "connection reset", "a cluster")])
+
+    results = applier(objects, goes_away).apply()
+
+    outcomes = [(each.subject.name, each.changed, bool(each.error and each.error.may_have_acted)) for each in results]
+    assert [("a", True, False), ("b", False, True)] == outcomes
+
+
 def test_a_failed_call_keeps_the_earlier_results():
     objects = [POD, CONFIG, WIDGET]
 
