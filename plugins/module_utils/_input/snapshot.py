@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.errors import InputError, Problem, ProblemCollector
@@ -76,6 +77,8 @@ def read_cluster(options: ClusterOptions) -> ClusterInput:
     objects = [*(document.value for document in files.documents), *options.cluster_objects]
     for header in (each for each in objects if each.get("kind") == KIND):
         check_version("snapshot", header.get("apiVersion", API_VERSION), [API_VERSION])
+    collector.problems += _cut_short((f"snapshot: {each.file}", each.value) for each in files.documents)
+    collector.problems += _cut_short(("cluster_objects", each) for each in options.cluster_objects)
     snapshot = Snapshot(objects, complete=options.snapshot_complete)
     if not snapshot.of("Node"):  # probably because of the unreadable files
         for entry in files.unreadable:
@@ -83,6 +86,16 @@ def read_cluster(options: ClusterOptions) -> ClusterInput:
             collector.problems.append(Problem(place, entry["message"], "cluster objects, including the nodes"))
     collector.raise_if_any()
     return ClusterInput(snapshot, profiles, files.unreadable, [], options.live, options.access, config)
+
+
+def _cut_short(objects: Iterable[tuple[str, Mapping[str, Any]]]) -> list[Problem]:
+    """Return a problem for each place whose objects have the opening of a snapshot, but not its header."""
+    unfinished: Counter[str] = Counter()
+    for place, value in objects:
+        if value.get("kind") == KIND:
+            unfinished[place] += 1 if value.get("opening") else -1
+    found, expected = "the snapshot was cut short", "all output of kubectl gate snapshot; save it again"
+    return [Problem(place, found, expected) for place, count in unfinished.items() if count > 0]
 
 
 def fetch_live(cluster: ClusterInput, warns_of_forbidden: bool = True) -> ClusterInput:

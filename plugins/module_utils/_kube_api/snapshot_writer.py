@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from itertools import chain
 from typing import IO, Any, NamedTuple
 
-from .._kube.api.snapshot_fields import snapshot_header
+from .._kube.api.snapshot_fields import OPENING, snapshot_header
 from .access import ClusterAccess
 from .api_reader import ApiReader, Unread, forbidden_kinds
 from .usage_reader import usage_pages
@@ -35,10 +35,11 @@ def write_snapshot(access: ClusterAccess, file: IO[bytes]) -> SnapshotSummary:
 def write_pages(
     reader: ApiReader, file: IO[bytes], time: str = "", with_messages: bool = False, context: str = ""
 ) -> SnapshotSummary:
-    """Write one JSON line for each page, and the header last.
+    """Write the opening, one JSON line for each page, and the header.
 
     With the current `time`, the file also has what holds only for that moment: the memory usage and the events.
     """
+    _write_line(file, OPENING)
     counts: dict[str, int] = {}
     unread: Unread = {}
     pages = reader.snapshot_pages(unread, with_messages)

@@ -29,6 +29,8 @@ from .template_checksums import (
 from .volumes import PROVISIONER_ANNOTATIONS
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
+OPENING = {"apiVersion": API_VERSION, "kind": KIND, "opening": True}
+"""The first line of a snapshot file. It promises the header, which comes last, so a reader notices a missing end."""
 PARTIAL = "snapshot.quorum.kube/partial"  # marks an object with which no update can be compared
 HEAP_SETTINGS = "snapshot.quorum.kube/heap-settings"  # all that stays of the variables and arguments of a pod
 WORKLOAD_ANNOTATIONS = ("scheduling.k8s.io/workload-name", "scheduling.k8s.io/group-template-name")
@@ -112,7 +114,7 @@ def snapshot_header(
     forbidden: Sequence[str] = (),
     context: str = "",
 ) -> dict[str, Any]:
-    """Return the first document of a snapshot. `kinds` were listed completely, even if they have no objects.
+    """Return the document that describes a snapshot. `kinds` were listed completely, even if they have no objects.
 
     `time` is the moment of the snapshot in RFC 3339. Without it, two snapshots of an unchanged cluster are equal.
     `context` is that of the kubeconfig, and names the cluster.
