@@ -329,7 +329,7 @@ state:
 passed:
   description:
     - Whether RV(status) is V(accepted). Otherwise the task fails.
-    - With O(state=present), also true if only a kind that you may not list makes it V(incomplete).
+    - With O(state=present), also true if only the gaps V(forbidden), V(cel) or V(pods) make it V(incomplete).
   returned: if the options are valid
   type: bool
 status:
@@ -343,6 +343,7 @@ gaps:
   description:
     - The checks that the gate could not make, each with its C(name), C(reason) and C(fix).
     - The name is V(forbidden) for the kinds that you may not list, V(drain), or the ID of your own policy rule.
+    - It is V(cel) for CEL rules without their library, and V(pods) for custom resources whose pods are not checked.
   returned: if the options are valid
   type: list
   elements: dict
@@ -498,7 +499,9 @@ skipped_kinds:
   type: dict
   sample: {ConfigMap: 2}
 unchecked_templates:
-  description: The custom resources whose pods are not checked, each with the C(path) for O(pod_template_paths).
+  description:
+    - The custom resources whose pods are not checked, each with the C(path) for O(pod_template_paths).
+    - The path is empty if the resource has no pod template.
   returned: if the options are valid
   type: list
   elements: dict

@@ -13,7 +13,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple, Optional
 
-from ..api.cel import Evaluate, no_runtime
+from ..api.cel import NO_RUNTIME, Evaluate, no_runtime
 from ..api.documents import Document
 from ..api.findings import ERROR
 from ..api.objects import Object, field_at, mapping
@@ -92,6 +92,17 @@ def rejected_successors(
     manifests = dict(_manifests(snapshot, namespaces, with_jobs=True))
     found = _irreplaceable(manifests, snapshot, gates, evaluate, counts_pods=False)
     return {entry.workload: entry.message for entry in reversed(found)}
+
+
+def successors_with_cel_rules(snapshot: Snapshot, gates: FeatureGates) -> list[WorkloadKey]:
+    """Return the controllers of `rejected_successors` whose next pod cannot be checked without the CEL runtime."""
+    from .support.admission import run_admission  # Most runs need not load it.
+
+    manifests = dict(_manifests(snapshot, None, with_jobs=True))
+    unchecked = run_admission(stored_context(manifests.values(), snapshot, gates)).unchecked
+    targets = (each.target for each in unchecked if each.reason == NO_RUNTIME)
+    numbers = {target.owner.subject.document for target in targets if isinstance(target, Workload)}
+    return [key for number, key in enumerate(manifests, start=1) if number in numbers]
 
 
 def _irreplaceable(

@@ -51,17 +51,23 @@ def evaluate(expression: str, variables: Mapping[str, Any]) -> bool | str:
     return result
 
 
+def is_installed() -> bool:
+    """Return whether the CEL library is installed."""
+    from importlib.util import find_spec
+
+    return find_spec("cel_expr_python") is not None
+
+
 class _Evaluator:
     """A process that runs `serve`. It ends when its parent does."""
 
     def __init__(self) -> None:
-        from importlib.util import find_spec
         from subprocess import PIPE
 
         from ..sandbox.kernel import Access
         from ..sandbox.launcher import launch
 
-        if not find_spec("cel_expr_python"):
+        if not is_installed():
             raise NotEvaluatedError(NO_RUNTIME)
         collections = __file__.rsplit(os.sep, __name__.count(".") + 1)[0]  # Ansible does not add it to sys.path.
         plugins = __file__.rsplit(os.sep, __name__.partition(".plugins.")[2].count(".") + 1)[0]  # It may be a link.

@@ -32,7 +32,7 @@ from .fragments import with_fragments
 from .needed_kinds import with_forbidden_kinds
 from .other_workloads import blocked_workload_findings, unknown_successor_findings
 from .stored_objects import as_stored, as_written
-from .unchecked import with_unchecked_pods
+from .unchecked import unchecked_successor_findings, with_unchecked_pods
 from .unknown_values import check_with_unknown_values
 from .validation import Validation, is_fully_validated
 from .workloads import with_workloads
@@ -65,7 +65,7 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
 
         result = with_drains(result, request, today)
     if request.options.drain or request.options.asks_for_capacity:
-        result = result.with_findings(unknown_successor_findings(request))
+        result = result.with_findings([*unknown_successor_findings(request), *unchecked_successor_findings(request)])
     if request.options.asks_for_capacity and not result.unreadable:  # A part of a cluster always has room.
         from .capacity import with_capacity
 

@@ -1,19 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pods that the checks of a release leave out: those of unknown operators, and all if there is no cluster."""
+"""The pods that the checks leave out, because the gate lacks their operator, a cluster or the CEL runtime."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ....module_utils._kube.api.findings import NOTE, PODS, Finding, Skipped
+from ....module_utils._kube.api.cel import INSTALL_RUNTIME, NO_RUNTIME
+from ....module_utils._kube.api.findings import CEL, NOTE, PODS, Finding, Skipped, Subject
 from ....module_utils._kube.api.unknown_pods import asks_for_resources, find_template_paths
 from ....module_utils._kube.api.workloads import TemplatePaths, api_group, pod_templates, template_source
 from ....module_utils._kube.lint.framework.objects import PATCH
+from ....module_utils._kube.lint.support.messages import first_and_more
 from ....module_utils._kube.results.gate import GateResult, UncheckedPods
 from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube.validation.objects.served_apis import is_built_in_group
+from ..cel.runtime import is_installed
 from ..policy.model import PODS_NOT_CHECKED
 from ..request.request import Request
 
@@ -31,6 +34,20 @@ def with_unchecked_pods(result: GateResult, request: Request, paths: TemplatePat
     return result._replace(
         findings=[*result.findings, *(_finding(each, fix) for each in gaps)], unchecked_templates=unchecked
     )
+
+
+def unchecked_successor_findings(request: Request) -> Iterator[Finding]:
+    """Yield a gap if an admission policy may reject the successor of a pod after a drain or a node failure."""
+    if not request.snapshot.of("ValidatingAdmissionPolicy") or is_installed():
+        return
+    from ....module_utils._kube.lint.replacements import successors_with_cel_rules
+
+    keys = successors_with_cel_rules(request.snapshot.with_all_pods(), request.manifests.gates)
+    if subjects := tuple(Subject(kind, "", namespace, name) for kind, namespace, name in keys):
+        owners = first_and_more([subject.title for subject in subjects])
+        message = f"the admission policies are not checked for the next pods of {owners}: {NO_RUNTIME}"
+        skipped = Skipped(CEL, subjects, for_pods=True)
+        yield Finding("admission-not-checked", NOTE, subjects[0], message, INSTALL_RUNTIME, skipped=skipped)
 
 
 def _custom_resources(request: Request, paths: TemplatePaths) -> Iterator[UncheckedPods]:

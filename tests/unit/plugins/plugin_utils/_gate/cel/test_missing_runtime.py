@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.apply impo
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cel import runtime
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.run import run_gate
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import options, run_default
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import app, node, resource
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import app, node, pod_of, resource
 
 LIMIT = "CEL rules not checked; fix: pip install"
 ADMISSION = "admissionregistration.k8s.io/v1"
@@ -115,3 +115,14 @@ def test_an_addon_warns_of_skipped_rules(no_runtime):
     findings = gate_findings(SimpleNamespace(network=False), request)
 
     assert ["warning"] == [each.severity for each in findings if "Python 3.14" in each.fix]
+
+
+@pytest.mark.parametrize("question", [{"drain": ["n1"]}, {"survive": 1}])
+@pytest.mark.parametrize(("plural", "gaps"), [("pods", ["cel"]), ("services", [])])
+def test_a_policy_for_pods_makes_a_drain_or_a_node_failure_incomplete(no_runtime, question, plural, gaps):
+    database = app(kind="StatefulSet")
+    cluster = [node("n1"), node("n2"), database, pod_of(database, 0), *policy("", plural)]
+
+    result = run_default(cluster_objects=cluster, snapshot_complete=True, **question)
+
+    assert gaps == [gap.name for gap in result.gaps]
