@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 from .objects import Object, field_at, mapping, mappings, text
 
 MANAGERS = "snapshot.quorum.kube/managers"
+UNKNOWN_MANAGER = ""  # of a field in an export without `managedFields`
 _TOOLS = ("OpenAPI-Generator", "helm", "kubectl")  # The first is kubernetes.core.k8s.
 KEY_DEFAULTS = {"protocol": "TCP"}
 

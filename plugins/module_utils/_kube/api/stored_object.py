@@ -15,8 +15,8 @@ from contextlib import suppress
 from typing import Any, NamedTuple, Optional
 
 from .applied_fields import FieldTree, item_key, last_applied_fields
-from .apply_methods import ApplyMethod, is_applier, replaces_object
-from .managers import Manager, managers_of
+from .apply_methods import SERVER_SIDE, ApplyMethod, is_applier, replaces_object
+from .managers import UNKNOWN_MANAGER, Manager, managers_of
 from .objects import Object, mapping, mappings, text
 from .placement_fields import ABSENT, Step
 from .workloads import WORKLOADS, api_group
@@ -45,6 +45,11 @@ _SPEC_BY_KIND = {"Job": {**_SPEC, "template": {**_TEMPLATE, "spec": _POD_SPEC}},
 
 _STRATEGIES = ("strategy", "updateStrategy")
 _ATOMIC_MAPS = ("labelSelector", "nodeSelector", "requiredDuringSchedulingIgnoredDuringExecution", "secretRef")
+_LIST_KEYS = {
+    **dict.fromkeys(("containers", "initContainers", "resourceClaims", "schedulingGates", "volumes"), ("name",)),
+    "ports": ("containerPort", "protocol"),
+    "topologySpreadConstraints": ("topologyKey", "whenUnsatisfiable"),
+}
 _RETAINS_KEYS = ("resourceClaims", "strategy", "volumes")  # A patch clears the fields that the manifest omits there.
 # Whoever creates an object also owns its defaults. To keep one of these makes no difference.
 _DEFAULTS = {
@@ -80,17 +85,47 @@ class StoredObject(NamedTuple):
 def after_apply(manifest: Object, stored: Optional[Object], method: ApplyMethod) -> StoredObject:
     """Return a built-in workload as it will be stored, and any other manifest as it is.
 
-    A field without a record of its manager counts as removed.
+    If neither `managedFields` nor the annotation of kubectl shows who has set a field, it counts as removed.
     """
     kind = text(manifest.get("kind"))
     is_workload = kind in WORKLOADS and api_group(manifest) in WORKLOADS[kind].groups
     if stored is None or not is_workload or replaces_object(manifest, method):
         return StoredObject(manifest)
     merge = _Merge(method, {**_DEFAULTS, **_ROLLOUT_DEFAULTS.get(kind, {})})
-    owners = [(manager, manager.fields) for manager in managers_of(stored)]
+    owners = [(manager, manager.fields) for manager in managers_of(stored) or _inferred_managers(stored, method)]
     root = _Place((), {"spec": _SPEC_BY_KIND.get(kind, _SPEC)}, owners, last_applied_fields(stored))
     value = merge.fields(manifest, stored, root)
     return StoredObject(value, merge.kept) if merge.kept else StoredObject(manifest)
+
+
+def _inferred_managers(stored: Object, method: ApplyMethod) -> list[Manager]:
+    """`kubectl get` omits `managedFields`. Then another manager has set what the annotation of the last apply lacks.
+
+    Other tools leave that annotation outdated. In a Pod or a Job, the cluster itself fills in too many fields.
+    """
+    applied = last_applied_fields(stored)
+    is_current = method.annotates or method.tool == SERVER_SIDE.tool
+    if not (is_current and "spec" in applied) or stored.get("kind") in ("Job", "Pod"):
+        return []
+    return [Manager(UNKNOWN_MANAGER, False, "", {"f:spec": _not_applied(mapping(stored.get("spec")), applied["spec"])})]
+
+
+def _not_applied(stored: Object, applied: FieldTree) -> dict[str, Any]:
+    """Return the fields that `applied` lacks, in the format FieldsV1. What a volume lacks is probably a default."""
+    fields: dict[str, Any] = {}
+    for name, value in stored.items():
+        known, below = applied.get(name, {}), {}
+        if isinstance(value, dict):
+            below = _not_applied(value, known)
+        elif name in _LIST_KEYS:
+            for item in mappings(value):
+                own = {} if name == "volumes" and item_key(item) in known else item
+                key = {field: item[field] for field in _LIST_KEYS[name] if field in item}
+                if parts := _not_applied(own, known.get(item_key(item), {})):
+                    below[f"k:{json.dumps(key, default=str)}"] = parts
+        if below or name not in applied:
+            fields[f"f:{name}"] = below
+    return fields
 
 
 class _Place(NamedTuple):

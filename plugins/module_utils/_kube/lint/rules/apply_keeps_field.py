@@ -14,7 +14,7 @@ from collections.abc import Sequence
 
 from ...api.apply_methods import ADDON, MANIFEST, is_applier
 from ...api.findings import BLOCKED, FRAGILE, STYLE
-from ...api.managers import managers_of
+from ...api.managers import UNKNOWN_MANAGER, managers_of
 from ...api.objects import field_at, items, mapping, mappings, text
 from ...api.placement_fields import Step, is_placement_field, removal_patch
 from ...api.stored_object import KeptField
@@ -66,7 +66,11 @@ def _listed(workload: Workload, kept: Sequence[KeptField]) -> str:
         by_manager.setdefault(field.manager, []).append(
             ".".join(map(str, _in_pod_spec(workload, field) or field.steps))
         )
-    return "; ".join(f'{", ".join(fields)}, which "{name}" has set' for name, fields in by_manager.items())
+    return "; ".join(f"{', '.join(fields)}, which {_origin(name)}" for name, fields in by_manager.items())
+
+
+def _origin(manager: str) -> str:
+    return "the last apply has not set" if manager == UNKNOWN_MANAGER else f'"{manager}" has set'
 
 
 def _fix(context: CheckContext, workload: Workload, kept: Sequence[KeptField]) -> str:

@@ -125,3 +125,57 @@ def test_tools_differ_in_what_they_keep(method, manager, annotations, is_kept):
     value, _kept = after_apply(manifest, before, method_for(manifest, before, method, method))
 
     assert is_kept == ("nodeSelector" in value["spec"]["template"]["spec"])
+
+
+def exported(value, applied=None):
+    """Return a Deployment as `kubectl get` prints it: with the annotation of the last apply, and without managers."""
+    annotations = {LAST_APPLIED: json.dumps(applied or deployment())}
+    return {**value, "metadata": {"name": "web", "annotations": annotations}}
+
+
+@pytest.mark.parametrize("server_side", [False, True])
+def test_an_export_without_managers_keeps_what_the_last_apply_has_not_set(server_side):
+    result = check(deployment(), exported(deployment(container=LIMITS)), server_side=server_side)
+
+    (note,) = result.findings
+    assert "Guaranteed" == result.workloads[0].qos.qos_class
+    assert note.message.endswith("resources.limits.memory, which the last apply has not set")
+
+
+def test_an_export_without_managers_loses_what_the_last_apply_has_set():
+    before = deployment(SSD, LIMITS)
+
+    (workload,) = check(deployment(), exported(before, applied=before)).workloads
+
+    assert deployment()["spec"]["template"]["spec"] == workload.template.spec
+
+
+def test_an_export_without_managers_keeps_an_added_container():
+    before = deployment()
+    before["spec"]["template"]["spec"]["containers"].append({"name": "debug", "image": "debug:1", **LIMITS})
+
+    (workload,) = check(deployment(), exported(before)).workloads
+
+    assert before["spec"]["template"]["spec"] == workload.template.spec
+
+
+def test_the_defaults_in_an_export_are_not_named():
+    token = {"serviceAccountToken": {"path": "token"}}
+    manifest = deployment(
+        {"volumes": [{"name": "a", "projected": {"sources": [token]}}]}, {"ports": [{"containerPort": 80}]}
+    )
+    before = deployment(
+        {
+            "volumes": [{"name": "a", "projected": {"defaultMode": 420, "sources": [token]}}],
+            "schedulerName": "default-scheduler",
+            "securityContext": {},
+        },
+        {"ports": [{"containerPort": 80, "protocol": "TCP"}], "resources": {}},
+        strategy={"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}},
+    )
+
+    assert {} == severities(check(manifest, exported(before, applied=manifest)))
+
+
+def test_the_annotation_in_an_export_is_outdated_for_helm():
+    assert deployment() == after_apply(deployment(), exported(deployment(container=LIMITS)), HELM_3).value
