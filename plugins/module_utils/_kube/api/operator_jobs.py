@@ -20,6 +20,34 @@ _QUEUE = "kueue.x-k8s.io/queue-name"  # Kueue suspends a job with this label whe
 _EXCLUSIVE = "exclusive-topology"  # With such an annotation, a webhook gives each group of pods an affinity of its own.
 
 
+# The integers that the functions below read, as patterns of `CustomKind.counts`.
+JOB_SET_COUNTS = (
+    "spec.replicatedJobs[].replicas",
+    "spec.replicatedJobs[].template.spec.completions",
+    "spec.replicatedJobs[].template.spec.parallelism",
+)
+LEADER_SET_COUNTS = ("spec.leaderWorkerTemplate.size", "spec.replicas")
+VOLCANO_COUNTS = (
+    "spec.minAvailable",
+    "spec.tasks[].minAvailable",
+    "spec.tasks[].partitionPolicy.minPartitions",
+    "spec.tasks[].partitionPolicy.partitionSize",
+    "spec.tasks[].replicas",
+)
+
+
+def kubeflow_counts(field: str) -> tuple[str, ...]:
+    """Return the patterns of the integers in a job whose replica specs are in `field`."""
+    elastic = ("spec.elasticPolicy.maxReplicas", "spec.elasticPolicy.minReplicas")
+    return (f"spec.{field}.*.replicas", *elastic, "spec.runPolicy.schedulingPolicy.minAvailable")
+
+
+def ray_counts(path: str) -> tuple[str, ...]:
+    """Return the patterns of the integers in the spec of a RayCluster at `path`."""
+    names = ("maxReplicas", "minReplicas", "numOfHosts", "replicas")
+    return tuple(f"{path}.workerGroupSpecs[].{name}" for name in names)
+
+
 def kubeflow_job(field: str, job: Object) -> PodGroup:
     """`field` has the replica specs. An elastic job starts with the lowest number of workers."""
     roles, policy = [], mapping(field_at(job, "spec.runPolicy"))
@@ -99,19 +127,32 @@ def ray_job(job: Object) -> PodGroup:
     roles = [] if spec.get("clusterSelector") else list(_ray_roles(job, "spec.rayClusterSpec"))
     if spec.get("submissionMode") in (None, "K8sJobMode"):
         selector, template = {"batch.kubernetes.io/job-name": _name(job)}, spec.get("submitterPodTemplate")
-        roles.append(Role("submitter", "spec.submitterPodTemplate", template, 1, 1, selector))
+        filled = _ray_token(job, "spec.rayClusterSpec")
+        roles.append(Role("submitter", "spec.submitterPodTemplate", template, 1, 1, selector, filled))
     return PodGroup(roles, {}, is_batch=True, is_queued=_is_queued(job, spec))
 
 
+def ray_service(service: Object) -> PodGroup:
+    """Its cluster has a generated name, and runs until the service is deleted."""
+    roles = list(_ray_roles(service, "spec.rayClusterConfig"))
+    return PodGroup(roles, {"ray.io/is-ray-node": "yes"}, is_queued=_is_queued(service, {}))
+
+
+def _ray_token(manifest: Object, path: str) -> Object:
+    """With the authentication of Kubernetes, KubeRay adds a volume with a token to each pod."""
+    has_token = field_at(manifest, f"{path}.authOptions.enableK8sTokenAuth") is True
+    return {"volumes": [{"name": "ray-token", "emptyDir": {}}]} if has_token else {}
+
+
 def _ray_roles(manifest: Object, path: str) -> Iterator[Role]:
-    head = f"{path}.headGroupSpec.template"
-    yield Role("head", head, field_at(manifest, head), 1, 1, {"ray.io/node-type": "head"})
+    head, filled = f"{path}.headGroupSpec.template", _ray_token(manifest, path)
+    yield Role("head", head, field_at(manifest, head), 1, 1, {"ray.io/node-type": "head"}, filled)
     for place, group in _entries(manifest, f"{path}.workerGroupSpecs[]"):
         name, count = text(group.get("groupName")), max(_count(group, "replicas", 0), _count(group, "minReplicas", 0))
         count = min(count, _count(group, "maxReplicas", count)) * _count(group, "numOfHosts", 1)
         count = 0 if group.get("suspend") is True else count
         selector = {"ray.io/group": name, "ray.io/node-type": "worker"}
-        yield Role(name, f"{place}.template", group.get("template"), count, count, selector)
+        yield Role(name, f"{place}.template", group.get("template"), count, count, selector, filled)
 
 
 def _with_minimum(group: PodGroup, minimum: int) -> PodGroup:

@@ -10,10 +10,22 @@ from functools import partial
 from math import prod
 from typing import Any
 
-from .objects import HOSTNAME, Object, field_at, fields_at, int_or_default, items, mapping, mappings, string_map, text
-from .operators import ARGO, CUSTOM_KINDS, ROLLOUT, Pods
+from .objects import (
+    HOSTNAME,
+    Object,
+    field_at,
+    fields_at,
+    int_or_default,
+    integer,
+    items,
+    mapping,
+    mappings,
+    string_map,
+    text,
+)
+from .operators import ARGO, CUSTOM_KINDS, ROLLOUT, CustomKind, Pods
 from .template_paths import PathMatch
-from .workloads import PodGroup, PodTemplateRef, TemplatePaths, template_ref
+from .workloads import PodGroup, PodTemplateRef, TemplatePaths, api_group, template_ref
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -39,6 +51,15 @@ def operated_by(labels: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for kind, pods, key in _NAME_LABELS:
         if key in labels and _labels(pods, text(labels[key])).items() <= labels.items():
             yield kind, text(labels[key])
+
+
+def malformed_counts(manifest: Object) -> Iterator[tuple[str, Any]]:
+    """Yield the path and the value of each number of pods that is no integer. The CRD of its operator rejects that."""
+    known = CUSTOM_KINDS.get((api_group(manifest), manifest["kind"]), CustomKind())
+    for pattern in (*known.counts, *(known.pods.counts if known.pods else ())):
+        parent, has_keys, rest = pattern.partition(".*.")
+        patterns = [f"{parent}.{key}.{rest}" for key in mapping(field_at(manifest, parent))] if has_keys else [pattern]
+        yield from ((path, value) for path, value in fields_at(manifest, "", *patterns) if integer(value) is None)
 
 
 def _group_pods(read: Callable[[Object], PodGroup], manifest: Object, namespace: str) -> list[PodTemplateRef]:

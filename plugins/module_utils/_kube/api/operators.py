@@ -75,16 +75,19 @@ class CustomKind(NamedTuple):
     saved: Optional[tuple[str, ...]] = None  # the fields of `spec` in a snapshot; None if it omits the kind
     group: Optional[Callable[[Object], PodGroup]] = None  # reads the pod templates
     defaulted: tuple[str, ...] = ()  # the fields that the CRD requires, and that a webhook fills in
+    counts: tuple[
+        str, ...
+    ] = ()  # the numbers of its pods, besides those of `pods`; `*` stands for each key of a mapping
 
 
 def _named(kind: str, names: str) -> tuple[Product, ...]:
     return tuple(Product(kind, name) for name in names.split())
 
 
-def _with_templates(group: Callable[[Object], PodGroup]) -> CustomKind:
+def _with_templates(group: Callable[[Object], PodGroup], counts: tuple[str, ...]) -> CustomKind:
     """Return a kind of `operator_jobs`. Its operator names all that it creates after the custom resource."""
     kinds = ("ConfigMap", "PersistentVolumeClaim", "Pod", "Secret", "Service", "ServiceAccount")
-    return CustomKind(creates=tuple(Product(kind, "*{name}*") for kind in kinds), group=group)
+    return CustomKind(creates=tuple(Product(kind, "*{name}*") for kind in kinds), group=group, counts=counts)
 
 
 def _monitoring(kind: str, container: str, label: str, service: str, saved: Optional[tuple[str, ...]]) -> CustomKind:
@@ -178,6 +181,7 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
         creates=(Product("Pod", "*", needs="spec.strategy.canary.steps[].experiment"),),
         links=_ROLLOUT_LINKS,
         saved=("replicas",),
+        counts=("spec.replicas",),
     ),
     (CERT_MANAGER, "Certificate"): CustomKind(
         creates=(Product("Secret", "", "spec.secretName", _TLS_KEYS),),
@@ -273,17 +277,25 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
         "thanos-ruler", "thanos-ruler", "thanos-ruler", "thanos-ruler-operated", _SELECTORS
     ),
     (VPA, "VerticalPodAutoscaler"): CustomKind(links=(Link("spec.targetRef", "Deployment", "it has no effect"),)),
-    ("batch.volcano.sh", "Job"): _with_templates(operator_jobs.volcano_job),
-    ("jobset.x-k8s.io", "JobSet"): _with_templates(operator_jobs.job_set)._replace(
+    ("batch.volcano.sh", "Job"): _with_templates(operator_jobs.volcano_job, operator_jobs.VOLCANO_COUNTS),
+    ("jobset.x-k8s.io", "JobSet"): _with_templates(operator_jobs.job_set, operator_jobs.JOB_SET_COUNTS)._replace(
         defaulted=("spec.failurePolicy.rules[].name",)
     ),
     **{
-        ("kubeflow.org", f"{name}Job"): _with_templates(partial(operator_jobs.kubeflow_job, f"{field}ReplicaSpecs"))
+        ("kubeflow.org", f"{name}Job"): _with_templates(
+            partial(operator_jobs.kubeflow_job, f"{field}ReplicaSpecs"),
+            operator_jobs.kubeflow_counts(f"{field}ReplicaSpecs"),
+        )
         for name, field in _KUBEFLOW_JOBS.items()
     },
-    ("leaderworkerset.x-k8s.io", "LeaderWorkerSet"): _with_templates(operator_jobs.leader_worker_set),
-    ("ray.io", "RayCluster"): _with_templates(operator_jobs.ray_cluster),
-    ("ray.io", "RayJob"): _with_templates(operator_jobs.ray_job),
+    ("leaderworkerset.x-k8s.io", "LeaderWorkerSet"): _with_templates(
+        operator_jobs.leader_worker_set, operator_jobs.LEADER_SET_COUNTS
+    ),
+    ("ray.io", "RayCluster"): _with_templates(operator_jobs.ray_cluster, operator_jobs.ray_counts("spec")),
+    ("ray.io", "RayJob"): _with_templates(operator_jobs.ray_job, operator_jobs.ray_counts("spec.rayClusterSpec")),
+    ("ray.io", "RayService"): _with_templates(
+        operator_jobs.ray_service, operator_jobs.ray_counts("spec.rayClusterConfig")
+    ),
     ("bitnami.com", "SealedSecret"): CustomKind(
         creates=(Product("Secret", keys=Keys(listed=("spec.encryptedData", "spec.template.data"))),)
     ),

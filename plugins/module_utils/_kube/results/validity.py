@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 from ..api.documents import Document
 from ..api.findings import DEAD, ERROR, NOTE, WARNING, Finding, Subject
 from ..api.objects import field_at, mapping, text
+from ..api.operator_pods import malformed_counts
 from ..api.operators import custom_kind
 from ..api.time_zones import zone_meant
 from ..api.versions import FeatureGates
@@ -157,6 +158,9 @@ class ValidityChecker:
             absent = (each for each in errors if each.type == "Required value")
             filled = [each for each in absent if re.sub(r"\[\d+\]", "[]", each.field) in known.defaulted]
             errors[:] = [each for each in errors if each not in filled]
+        for path, count in malformed_counts(value):
+            if all(error.field != path for error in errors):  # Its CRD, if known, has the words of the API server.
+                errors.invalid(path, count, "must be of type integer")
         for ref in pod_templates(value, self._paths, self._namespace):
             if ref.is_derived:
                 continue

@@ -216,7 +216,8 @@ def as_one_release(request: Request) -> Request:
         documents = [*documents, *_new_namespace(manifests, request.snapshot)]
     if cluster:
         objects = (document.value for document in without_past_and_derived(documents))
-        cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
+        snapshot = without_replaced_pods(cluster.snapshot, objects, manifests.namespace, manifests.template_paths)
+        cluster = cluster._replace(snapshot=snapshot)
     return request._replace(manifests=manifests, cluster=cluster).with_documents(documents)
 
 

@@ -6,23 +6,52 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Optional
 
 from ...api.objects import Object, field_at, mapping, mappings, text
 from ...api.operator_jobs import JOB_SET_NAME, KUBEFLOW_NAME, LEADER_SET_NAME, RAY_CLUSTER
-from ...api.operator_pods import operated_by
+from ...api.operator_pods import operated_by, with_operator_pods
 from ...api.operators import ROLLOUT, ROLLOUT_HASH
-from ...api.workloads import WorkloadKey
-from .snapshot import Snapshot, namespaced_name
+from ...api.workloads import TemplatePaths, WorkloadKey, api_group, pod_templates
+from .snapshot import Snapshot, in_namespace, namespaced_name
 
 _GENERATED = re.compile(r".+-[b-df-hj-np-tv-xz24-9]{5}")  # apimachinery's random suffixes have no vowels.
 
 
-def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], namespace: str) -> Snapshot:
-    """Return a copy with the pods of the workloads moved to `replaced`. The scheduler itself replaces bare pods."""
-    named = ((each["kind"], mapping(each.get("metadata"))) for each in workloads)
-    replaced = {(kind, text(meta.get("namespace")) or namespace, text(meta.get("name"))) for kind, meta in named}
-    return snapshot.set_pods_aside(lambda pod: next(filter(replaced.__contains__, _all_owners(pod)), None))
+def without_replaced_pods(
+    snapshot: Snapshot, workloads: Iterable[Object], namespace: str, paths: Optional[TemplatePaths] = None
+) -> Snapshot:
+    """Return a copy with the pods of the workloads moved to `replaced`. The scheduler itself replaces bare pods.
+
+    A custom resource with pod templates, also those of `paths`, may own its pods through other objects of the snapshot.
+    """
+    replaced: dict[WorkloadKey, WorkloadKey] = {}  # the workload of the manifests, by each owner of its pods
+    custom = []
+    all_paths = with_operator_pods(paths or {}, (), namespace)
+    for workload in workloads:
+        key = workload["kind"], *namespaced_name(in_namespace(workload, namespace))
+        replaced[key] = key
+        if "." in api_group(workload) and any(not ref.is_derived for ref in pod_templates(workload, all_paths)):
+            custom.append(key)
+    if custom:
+        replaced = {**_descendants(snapshot, custom), **replaced}
+    return snapshot.set_pods_aside(lambda pod: next(filter(None, map(replaced.get, _all_owners(pod))), None))
+
+
+def _descendants(snapshot: Snapshot, roots: Sequence[WorkloadKey]) -> dict[WorkloadKey, WorkloadKey]:
+    """Return the root of each object that one of the roots controls, directly or through other objects."""
+    children: dict[WorkloadKey, list[WorkloadKey]] = {}
+    for document in snapshot:
+        if document.get("kind") != "Pod":
+            for owner in _all_owners(document):
+                children.setdefault(owner, []).append((text(document.get("kind")), *namespaced_name(document)))
+    found, unseen = {root: root for root in roots}, list(roots)
+    for parent in unseen:
+        new = [child for child in children.get(parent, ()) if child not in found]
+        found.update(dict.fromkeys(new, found[parent]))
+        unseen += new
+    return found
 
 
 def ends_by_itself(pod: Object) -> bool:
@@ -42,7 +71,8 @@ def _all_owners(pod: Object) -> Iterator[WorkloadKey]:
     for kind, _namespace, name in owners_of(pod):
         yield kind, namespace, name
         if kind == "RayCluster":
-            yield "RayJob", namespace, name.rpartition("-")[0].removesuffix("-raycluster")
+            parent = name.rpartition("-")[0].removesuffix("-raycluster")
+            yield from (("RayJob", namespace, parent), ("RayService", namespace, parent))
     for kind, label in (("JobSet", JOB_SET_NAME), ("LeaderWorkerSet", LEADER_SET_NAME), ("MPIJob", KUBEFLOW_NAME)):
         if label in labels:
             yield kind, namespace, text(labels[label])

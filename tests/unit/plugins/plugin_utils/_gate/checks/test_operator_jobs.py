@@ -66,6 +66,7 @@ def kubeflow(kind, field, **roles):
             [1, 2, 1],
         ),
         (custom("ray.io/v1", "RayJob", rayClusterSpec=ray_spec(replicas=2), clusterSelector={"a": "b"}), []),
+        (custom("ray.io/v1", "RayService", rayClusterConfig=ray_spec(replicas=2)), [1, 2]),
     ],
 )
 def test_each_kind_has_the_counts_and_defaults_of_its_project(manifest, counts):
@@ -108,6 +109,7 @@ def test_the_table_has_the_nodes_of_each_template():
         ),
         (leader_set(2, 4), "error: 6 of 8 pods run"),
         (custom("ray.io/v1", "RayCluster", **ray_spec(replicas=7)), "error: 6 of 7 pods run"),
+        (custom("ray.io/v1", "RayService", rayClusterConfig=ray_spec(replicas=7)), "error: 6 of 7 pods run"),
     ],
 )
 def test_the_number_that_a_job_needs_to_start_decides(manifest, expected):
@@ -184,6 +186,11 @@ def test_jobs_of_a_set_that_follow_each_other_share_their_room(status, errors):
         ),
         (
             custom("ray.io/v1", "RayJob", rayClusterSpec=ray_spec(replicas=6)),
+            "RayCluster/train-x7k2p",
+            {"ray.io/node-type": "worker", "ray.io/group": "gpu"},
+        ),
+        (
+            custom("ray.io/v1", "RayService", rayClusterConfig=ray_spec(replicas=6)),
             "RayCluster/train-x7k2p",
             {"ray.io/node-type": "worker", "ray.io/group": "gpu"},
         ),
