@@ -45,12 +45,15 @@ def task_cluster(
     variables: Mapping[str, str] | None = None,
 ) -> Iterator[TaskCluster]:
     """Open vault, the tunnel and the task's one client, or raise InputError. `variables` are its `environment`."""
-    from ...module_utils._kube_api.kube_api import connect  # An offline check saves these slow imports.
-    from .tunnel.route import api_proxy
+    from ...module_utils._kube_api.kube_api import connect  # An offline check saves this slow import.
 
     with ExitStack() as stack:
         files = stack.enter_context(_decrypted_files(action, params, variables or {}))
-        proxy = stack.enter_context(api_proxy(action, task_vars, {**params, **files}))
+        proxy = ""
+        if task_vars.get("groups", {}).get("kube_control_plane"):  # The tunnel imports all rules of the inventory.
+            from .tunnel.route import api_proxy
+
+            proxy = stack.enter_context(api_proxy(action, task_vars, {**params, **files}))
         access = ClusterAccess.from_params({**params, **files, **client_options(proxy)})
         client = stack.enter_context(connect(access))
         yield TaskCluster(client, access._replace(client=client), proxy)

@@ -15,7 +15,6 @@ from ..api.names import resource_of
 from ..scheduling.simulation.rollouts import RolloutResult
 from ..scheduling.simulation.survival import Survival
 from .apply import ObjectResult, RolloutFailure
-from .capacity import Capacity
 from .qos import count_classes
 from .schedule import count_outcomes
 from .validity import ValidityResult
@@ -23,6 +22,7 @@ from .workload import RankedPod, WorkloadReport, eviction_by_node
 
 if TYPE_CHECKING:
     from ..scheduling.simulation.drains import Drain
+    from .capacity import Capacity
 
 ABSENT, GATED, PRESENT = "absent", "gated", "present"
 NO_MANIFEST = "it is no manifest"

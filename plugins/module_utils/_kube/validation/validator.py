@@ -19,32 +19,24 @@ from .context import ObjectValidator, ValidationContext
 from .field import ErrorList
 from .metadata import defer_owner_errors
 from .objects.any_object import decode_and_validate, not_served_errors
-from .objects.cron_job import validate_cron_job
-from .objects.daemon_set import validate_daemon_set
-from .objects.deployment import validate_deployment
-from .objects.job import validate_job
-from .objects.node import validate_node
-from .objects.pod import validate_pod, validate_pod_template
-from .objects.replica_set import validate_replica_set
-from .objects.replication_controller import validate_replication_controller
+from .objects.on_demand import validator
 from .objects.served_apis import not_served_hint
-from .objects.stateful_set import validate_stateful_set
 from .options import options_for
 from .pod.declarative import validate_declarative_spec
 from .pod.spec import validate_pod_template_spec
 from .schema.check import SchemaCache, schema_errors
 
 _VALIDATORS: dict[tuple[str, str], ObjectValidator] = {
-    ("apps/v1", "DaemonSet"): validate_daemon_set,
-    ("apps/v1", "Deployment"): validate_deployment,
-    ("apps/v1", "ReplicaSet"): validate_replica_set,
-    ("apps/v1", "StatefulSet"): validate_stateful_set,
-    ("batch/v1", "CronJob"): validate_cron_job,
-    ("batch/v1", "Job"): validate_job,
-    ("v1", "Node"): validate_node,
-    ("v1", "Pod"): validate_pod,
-    ("v1", "PodTemplate"): validate_pod_template,
-    ("v1", "ReplicationController"): validate_replication_controller,
+    ("apps/v1", "DaemonSet"): validator("daemon_set.validate_daemon_set"),
+    ("apps/v1", "Deployment"): validator("deployment.validate_deployment"),
+    ("apps/v1", "ReplicaSet"): validator("replica_set.validate_replica_set"),
+    ("apps/v1", "StatefulSet"): validator("stateful_set.validate_stateful_set"),
+    ("batch/v1", "CronJob"): validator("cron_job.validate_cron_job"),
+    ("batch/v1", "Job"): validator("job.validate_job"),
+    ("v1", "Node"): validator("node.validate_node"),
+    ("v1", "Pod"): validator("pod.validate_pod"),
+    ("v1", "PodTemplate"): validator("pod.validate_pod_template"),
+    ("v1", "ReplicationController"): validator("replication_controller.validate_replication_controller"),
 }
 KINDS = frozenset(kind for _version, kind in _VALIDATORS)
 

@@ -11,18 +11,16 @@ import textwrap
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import takewhile, zip_longest
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Subject
-from ....module_utils._kube.results.capacity import Capacity
 from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, NO_ROOT, GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ....module_utils._kube.results.workload import WorkloadReport
 from ....module_utils._kube.scheduling.simulation.gangs import NO_ROOM
 from ..policy.model import NOT_CHECKED
-from . import capacity
 from .groups import ranked_groups, short_field, statement, urgency
 from .limits import limits, unchecked_template_lines
 from .releases import by_source_line, proposal, repeats_workloads, some_names, unchecked_groups
@@ -36,6 +34,9 @@ from .wording import (
     shown_place,
 )
 from .workloads import explain_class, where_pods_run
+
+if TYPE_CHECKING:
+    from ....module_utils._kube.results.capacity import Capacity
 
 SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
 MAX_NAMED = 2  # The other objects of a group are only counted.
@@ -117,6 +118,8 @@ def _render_repository(report: _Report) -> str:
 
 def _render_capacity(report: _Report, cluster: Capacity) -> str:
     """The table stands for the warnings about losses. An error, such as that of a drain, comes before it."""
+    from . import capacity
+
     findings = [each for each in report.shared if each.is_blocking or each.rule != "loss-not-survived"]
     groups = ranked_groups(_urgent(findings))
     count = min(sum(group[0].is_blocking for group in groups), 2)
@@ -270,6 +273,8 @@ class _Report(NamedTuple):
 
     def capacity(self, cluster: Capacity, limit: int | None = None) -> list[list[str]]:
         """Return the table of the nodes, and the sentences about all of them."""
+        from . import capacity
+
         nodes, domains = capacity.in_order(cluster), [] if cluster.unit == "node" else [one_line(cluster.unit)]
         rows: list[list[Cell]] = []
         for node in nodes[:limit]:
