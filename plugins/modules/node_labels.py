@@ -95,6 +95,7 @@ options:
     description:
       - What to do if a new taint, or a label that is removed or changed, would evict a running pod or leave it no
         node to start on again. V(fail) fails before the first change, also in check mode.
+      - A pod that would start again without its data in a C(hostPath) gets a warning.
       - For such a change, V(warn) and V(fail) list the pods, workloads, storage and other objects of the cluster.
     type: str
     choices: [ignore, warn, fail]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple, Optional
 
-from ...api.host_paths import is_of_the_system, unwritten_volumes
+from ...api.host_paths import is_of_the_system, is_written, unwritten_volumes
 from ...api.objects import field_at, mapping, mappings, text
 from .cache import Cluster
 from .node_set import NodeSet
@@ -54,8 +54,8 @@ def node_data(cluster: Cluster, pod: Document) -> Iterator[NodeData]:
         is_inline = volume.get("csi") is not None and field_at(volume, "csi.readOnly") is not True
         if is_inline or any(volume.get(source) is not None for source in ("emptyDir", "ephemeral", "gitRepo")):
             yield NodeData(DataKind.TEMPORARY, name)
-        elif host_path and name not in (unwritten or ()) and not is_of_the_system(host_path):
-            yield NodeData(DataKind.UNRECORDED if unwritten is None else DataKind.HOST_PATH, name, _path(host_path))
+        elif host_path and (writes := is_written(volume, unwritten)) is not False:
+            yield NodeData(DataKind.HOST_PATH if writes else DataKind.UNRECORDED, name, _path(host_path))
         elif claim and (stored := cluster.storage.claims.get((namespaced_name(pod)[0], text(claim.get("claimName"))))):
             spec = mapping(cluster.volume_documents.get(stored.volume, {}).get("spec"))
             source = mapping(spec.get("hostPath") or spec.get("local"))

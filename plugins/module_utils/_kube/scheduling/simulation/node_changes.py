@@ -8,8 +8,8 @@ Sources, Kubernetes 1.33 to 1.37: pkg/controller/tainteviction, and NodeShouldRu
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
-from typing import NamedTuple
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import NamedTuple, Optional
 
 from ...api.objects import NO_EXECUTE
 from ...api.versions import FeatureGates
@@ -20,7 +20,8 @@ from ..results.details import format_taint
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler
 from .queue import Queue
-from .successors import Owners
+from .successors import Fate, Owners, Reason
+from .victims import outcome
 
 
 class Disruption(NamedTuple):
@@ -30,6 +31,16 @@ class Disruption(NamedTuple):
     pods: tuple[str, ...]
     harm: str
     blocks: bool
+    reason: Reason  # the fate of their successors
+
+
+class _Harm(NamedTuple):
+    text: str
+    blocks: bool
+    reason: Reason = Reason.SUCCESSOR
+
+
+_DAEMON_STAYS = _Harm("would keep running, but a DaemonSet starts no new pod on a node that does not accept it", False)
 
 
 def rehearse_node_changes(
@@ -37,31 +48,38 @@ def rehearse_node_changes(
 ) -> list[Disruption]:
     """Return what the `changed` Nodes do to the pods on them, except on the `exempt` ones.
 
-    A pod that its node would no longer accept keeps running. It counts only if all these pods do not fit elsewhere.
+    A pod that its node would no longer accept keeps running. It counts only if a restart would do harm.
     A DaemonSet wants no pod on such a node, so it lacks none, and its pod does not block the change.
     """
     before, after = Scheduler(snapshot, (), gates), Scheduler(snapshot.with_objects(changed), (), gates)
     owners = Owners(after.cluster)
-    harms: dict[tuple[str, str, bool], list[str]] = {}
-    displaced: list[Pod] = []
+    harms: dict[tuple[str, _Harm], list[str]] = {}
+    displaced: dict[Pod, str] = {}  # with the cause of its eviction, if any
     for name in sorted({node["metadata"]["name"] for node in changed}.intersection(before.cluster.names) - {*exempt}):
-        for pod in sorted(before.cluster.pods.by_node[before.cluster.number[name]], key=str):
+        for pod in sorted(after.cluster.pods.by_node[after.cluster.number[name]], key=str):
             controller = owners.evictables[0][pod.namespace, pod.name].controller
             if pod.terminating or controller.kind == "Node":
                 continue
             new = Pod(pod.name, controller.unscheduled(pod.pod_info), name)
             if cause := next(_evictions(before, after, new, controller.kind), ""):
-                harms.setdefault((name, f"would be evicted, because {cause}", True), []).append(str(pod))
-                displaced += [new] if controller.kind not in ("", "DaemonSet") else []
+                if controller.kind == "DaemonSet":
+                    harms.setdefault((name, _eviction(cause)), []).append(str(pod))
+                else:
+                    displaced[pod] = cause
             elif _fits_its_node(before, new) and not _fits_its_node(after, new):
                 if controller.kind == "DaemonSet":
-                    harm = "would keep running, but a DaemonSet starts no new pod on a node that does not accept it"
-                    harms.setdefault((name, harm, False), []).append(str(pod))
+                    harms.setdefault((name, _DAEMON_STAYS), []).append(str(pod))
                 else:
-                    displaced.append(new)
-    for pod, harm, blocks in _restart(after, owners, displaced):
-        harms.setdefault((pod.node_name, harm, blocks), []).append(str(pod))
-    return [Disruption(node, tuple(pods), harm, blocks) for (node, harm, blocks), pods in sorted(harms.items())]
+                    displaced[pod] = ""
+    for pod, harm in _restart(Queue(after, owners), displaced) if displaced else ():
+        harms.setdefault((pod.node_name, harm), []).append(str(pod))
+    found = [Disruption(node, tuple(pods), *harm) for (node, harm), pods in harms.items()]
+    return sorted(found, key=lambda each: (each.node, each.harm))
+
+
+def _eviction(cause: str, fate: Optional[Fate] = None) -> _Harm:
+    harm = _Harm(f"would be evicted, because {cause}", True, fate.reason if fate else Reason.SUCCESSOR)
+    return harm._replace(text=f"{harm.text}; {fate.message}") if fate and fate.reason is Reason.JOB_FAILS else harm
 
 
 def _evictions(before: Scheduler, after: Scheduler, pod: Pod, controller: str) -> Iterator[str]:
@@ -85,19 +103,45 @@ def _fits_its_node(scheduler: Scheduler, pod: Pod) -> bool:
     return bool((fit.feasible | fit.unknown) >> cluster.number[pod.node_name] & 1)
 
 
-def _restart(scheduler: Scheduler, owners: Owners, pods: Sequence[Pod]) -> Iterator[tuple[Pod, str, bool]]:
-    """Replace the pods. Yield those that get no node or preempt others, each with the harm, and whether it blocks."""
-    queue = Queue(scheduler, owners)
-    for pod in pods:
-        scheduler.cluster.remove_existing(pod)
-        queue.add(Replica(pod))
+def _restart(queue: Queue, displaced: Mapping[Pod, str]) -> Iterator[tuple[Pod, _Harm]]:
+    """Replace the pods as a drain does, and yield each harm. One that is not evicted only shows a later restart."""
+    cluster, owners = queue.scheduler.cluster, queue.owners
+    queue.add_unassigned()
     list(queue.run())
-    for pod in pods:
-        if pod in queue.pending:
-            yield pod, f"could not start again: {queue.message(pod)}", True
-        for victim in queue.nominations[pod].victims if pod in queue.nominations else ():
-            successor = queue.successors.get(victim)
-            is_lost = (
-                successor is None or scheduler.cluster.pods.node_of(successor) is None or successor in queue.nominations
-            )
-            yield pod, f"could start again only by preempting {victim}; {queue.outcome(victim)}", is_lost
+    successors = {}
+    for pod, cause in displaced.items():
+        if cluster.pods.node_of(pod) is None:  # A Pending pod has preempted it.
+            if cause:
+                yield pod, _eviction(cause)
+            continue
+        queue.discard(pod)
+        if cause or owners.fate(pod, failures=len(displaced)).reason is Reason.SUCCESSOR:
+            fate = queue.replace(pod)
+            if pod in queue.successors:
+                successors[pod] = queue.successors[pod]
+            if cause:
+                yield pod, _eviction(cause, fate)
+        else:  # Its user would create it again.
+            successors[pod] = Pod(pod.name, pod.pod_info)
+            queue.add(Replica(successors[pod]))
+    list(queue.run())
+    for pod, successor in successors.items():
+        yield from ((pod, harm) for harm in _harms(queue, pod, successor, bool(displaced[pod])))
+
+
+def _harms(queue: Queue, pod: Pod, successor: Pod, is_evicted: bool) -> Iterator[_Harm]:
+    cluster = queue.scheduler.cluster
+    if successor in queue.pending:
+        reason, message = queue.fate_of_pending(successor)
+        # What holds it back was there before, but must not hide that no node is left.
+        if not (is_evicted or queue.attempt(successor).fit.feasible):
+            reason, message = Reason.UNSCHEDULABLE, queue.message(successor)
+        yield _Harm(f"could not start again: {message}", is_evicted or reason is Reason.UNSCHEDULABLE, reason)
+        return
+    for victim in queue.nominations[successor].victims if successor in queue.nominations else ():
+        next_pod = queue.successors.get(victim)
+        is_lost = next_pod is None or cluster.pods.node_of(next_pod) is None or next_pod in queue.nominations
+        yield _Harm(f"could start again only by preempting {victim}; {outcome(queue, victim)}", is_lost)
+    if cluster.pods.node_of(successor) != cluster.number[pod.node_name] and (data := queue.owners.left_data(pod)):
+        lacks = "without the data in" if data.reason is Reason.DATA_STAYS else "and may keep data in"
+        yield _Harm(f"would start again on another node, {lacks} {data.message}", False, data.reason)

@@ -60,10 +60,17 @@ class Queue:
         self.events += 1
 
     def add_unassigned(self) -> None:
-        """Add the Pending pods of the snapshot, which compete for the room."""
+        """Add the Pending pods of the snapshot, which compete for the room, also for that of `remove_leaving`."""
+        self.remove_leaving()
         for pod in sorted(unassigned_pods(self._cluster.snapshot, self._cluster.gates), key=str):
             if (pod.namespace, pod.name) not in self._cluster.pods.by_name:
                 self.add(self.owners.successor(pod))
+
+    def remove_leaving(self) -> None:
+        """Remove the pods that terminate in the snapshot, if their kubelet will confirm their end."""
+        for pod in [pod for pod, _number in self._cluster.pods if pod.terminating]:
+            if self.owners.leaves_for_good(pod):
+                self.discard(pod)
 
     def delete(self, pod: Pod) -> Pod:
         """Delete a pod, and return it as it terminates. On a node, it keeps its room until `finish_terminations`."""
@@ -193,25 +200,14 @@ class Queue:
             stranded[pod] = fate
         return stranded
 
+    def fate_of_pending(self, pod: Pod) -> Fate:
+        """After `run`, return why one pod has no node."""
+        return self.hold(pod) or Fate(Reason.UNSCHEDULABLE, self.message(pod))
+
     def message(self, pod: Pod) -> str:
         """After `run`, return what the scheduler says about a pending pod."""
         result = self.attempt(pod)
         return self.scheduler.waiting_reason(result.cycle) or self._failure(result).message
-
-    def outcome(self, victim: Pod) -> str:
-        """After `run`, return what has become of a preempted pod."""
-        if victim not in self.successors:
-            reason, message = self.ended.get(victim, Fate(Reason.NO_CONTROLLER))
-            return message if reason in (Reason.JOB_FAILS, Reason.REJECTED) else "no controller recreates it"
-        successor = self.successors[victim]
-        if successor in self.pending and self.quotas.rejection(successor):
-            return rejected(self.quotas.rejection(successor)).message
-        if successor in self.pending:
-            return "its replacement stays Pending"
-        if nomination := self.nominations.get(successor):
-            return f"its replacement preempts {nomination.victims[0]} on {nomination.node}"
-        number = self._cluster.pods.node_of(successor)
-        return "" if number is None else f"its replacement runs on {self._cluster.names[number]}"
 
     def healthy(self, budget: Budget) -> int:
         """Return the number of ready pods of a budget."""

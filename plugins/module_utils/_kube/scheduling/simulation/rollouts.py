@@ -19,6 +19,7 @@ from .controllers import Controller, settle
 from .queue import Queue
 from .rollout_limits import RolloutLimits, update_strategy
 from .successors import Owners
+from .victims import outcome
 
 BEFORE, DURING = "before", "during"
 
@@ -99,7 +100,7 @@ def rollout_result(queue: Queue, controller: Controller) -> RolloutResult:
     """Return how far a controller has come, once the cluster has settled."""
     scheduler, victims = queue.scheduler, controller.victims
     desired, missing = max(len(controller.replicas) - controller.partition, 0), controller.missing
-    fates = {str(victim): queue.outcome(victim) for victim in victims}
+    fates = {str(victim): outcome(queue, victim) for victim in victims}
     updated = max(desired - len(missing), 0)
     result = RolloutResult(controller.template, controller.limits, updated, desired, victims=victims, fates=fates)
     if controller.attached:

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 from ...api.jobs import job_failure, replaces_only_stopped_pods
 from ...api.objects import NO_EXECUTE, Taint, field_at, int_or_default
+from ...api.selectors import parse_int64
 from ...api.workloads import PodTemplateRef, WorkloadKey
 from ..cluster.cache import Cluster
 from ..cluster.node_data import DataKind, NodeData, node_data
@@ -175,6 +176,17 @@ class Owners:
         if is_lost and pod.pod_info.claim_names and (claims := self._attached_claims(pod)):
             return Fate(Reason.NODE_DELETION, f"the volume of the claim {claims[0]} stays attached to the lost node")
         return Fate(Reason.SUCCESSOR)
+
+    def leaves_for_good(self, pod: Pod) -> bool:
+        """Return whether a pod of the snapshot is about to end, and no successor waits to take its place."""
+        number, own = self._cluster.pods.node_of(pod), self.evictable(pod) if pod.terminating else None
+        if not own or number is None or self._cluster.unreachable >> number & 1 or own.controller.is_ignored:
+            return False
+        if own.controller.kind == "StatefulSet" and "replicas" in own.controller.spec:
+            start = int_or_default(field_at(own.controller.spec, "ordinals.start"))
+            ordinal = parse_int64(pod.name.rpartition("-")[2]) or 0
+            return ordinal not in range(start, start + int_or_default(own.controller.spec["replicas"]))
+        return self.fate(pod).reason is Reason.ALREADY_REPLACED
 
     def successor(self, pod: Pod) -> Replica:
         """Return the pod that replaces one whose fate is among `WITH_SUCCESSOR`."""
