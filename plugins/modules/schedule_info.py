@@ -41,7 +41,8 @@ notes:
   - A workload that already runs is checked as an update, as in M(quorum.kube.manifest). Its pods count only once.
   - A pod with C(spec.nodeName) gets the kubelet's checks of resources, ports, node affinity and C(NoExecute) taints.
   - Claims, volumes and classes in the manifests count as applied together with the pods.
-  - Webhooks, quotas, extenders and out-of-tree plugins are ignored.
+  - Webhooks, extenders and out-of-tree plugins are ignored. Quotas count for the pods that a rollout or a loss
+    replaces.
   - Resource claims are matched with the devices of the ResourceSlices. The result is V(unknown) without these, and for
     constraints, shared devices, and selectors that do more than compare a value with a literal.
   - Among equally good nodes, also for preemption, kube-scheduler picks a random one and this module the first.

@@ -114,7 +114,7 @@ class Event:
 
 
 class Release(Event):
-    """It goes well if each of its workloads rolls out."""
+    """It goes well if each of its workloads rolls out, no other service loses a pod, and no Job fails."""
 
     def live(self, seeds: Sequence[int]) -> list[Past]:
         pasts = super().live(seeds)
@@ -128,8 +128,12 @@ class Release(Event):
         # This is only a warning, because the apply has to come before the deletion of these pods.
         waits = [f"{each.template.name} waits for {each.unready_pods}" for each in result.rollouts if each.unready_pods]
         places = {each.subject.name: Counter(map(short_name, each.forecast.nodes)) for each in result.workloads}
-        grade, is_warning = NO if errors or waits else YES, bool(waits and not errors)
-        return Answer(grade, errors + waits, is_warning=is_warning, places=places)
+        # These are warnings, too. In these worlds, no Job ends and no dead node returns, so the workloads hang.
+        hangs = [f"{each.object.name}: {each.message}" for each in result.findings if each.rule == "waits-for-job"]
+        hangs += [f"{each.template.name} is on {each.dead_nodes}" for each in result.rollouts if each.dead_nodes]
+        hangs += [f"{pod} is unreachable" for each in result.workloads for pod in each.forecast.unreachable]
+        grade, is_warning = NO if errors or hangs or waits else YES, bool(waits and not (errors or hangs))
+        return Answer(grade, errors + hangs + waits, is_warning=is_warning, places=places)
 
     def happen(self, pasts: Sequence[Past], answers: Sequence[Answer]) -> list[Outcome]:
         self.clusters.apply(each for past in pasts for each in past.world.release)
@@ -154,7 +158,16 @@ class Release(Event):
         unchanged = [each["metadata"]["name"] for each in world.release if each in world.scaled]
         unchanged = [name for name in unchanged if pods(before, name) == pods(after, name) and name not in hanging]
         misplaced = [name for name in unchanged if not is_right(name)]
-        return Outcome(NO if hanging else YES, hanging, is_endless(after.state), len(unchanged), misplaced)
+        harm = hanging + self._victims(before, after, names)
+        return Outcome(NO if harm else YES, harm, is_endless(after.state), len(unchanged), misplaced)
+
+    @staticmethod
+    def _victims(before: Past, after: Past, released: Sequence[str]) -> list[str]:
+        """A pod with a negative priority is meant to be preempted, and a Job may wait."""
+        pods = [pod for pod in running(before.state) if pod["spec"]["priority"] >= 0 and app_of(pod) not in released]
+        services = {app_of(pod) for pod in pods if owner_kind(pod) != "Job"}
+        failed = {job["metadata"]["name"] for job in after.state["Job"] if has_ended(job)}
+        return sorted(services & shortfall(before.state, after.state, "").keys() | failed & set(map(app_of, pods)))
 
     @staticmethod
     def _is_done(workload: Manifest, state: State) -> bool:

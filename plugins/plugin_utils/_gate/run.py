@@ -200,7 +200,7 @@ def _apply(
     from ...module_utils._kube_api.kube_api import connect
     from .apply.apply import Applier, with_server_results
     from .apply.claims import unnamed_claim_findings
-    from .apply.rollout import rollout_finding, wait_for_rollouts
+    from .apply.rollout import awaited, rollout_finding, wait_for_rollouts
     from .apply.takeover import take_over
 
     options = request.options
@@ -222,7 +222,7 @@ def _apply(
             result = result.with_findings(take_over(client, result, options.apply_method.manager))
     notes: list[Finding] = []
     try:
-        failures = wait_for_rollouts(request, applied, note=notes.append)
+        failures = wait_for_rollouts(request, awaited(result, applied), note=notes.append)
     except InputError as error:
         message = f"the objects were sent, but their rollout status cannot be read: {error}"
         return result.with_findings([Finding("rollout-unknown", ERROR, Subject("", "", "", ""), message)]), applied

@@ -285,6 +285,9 @@ def _forecasts(
             all_run=bool(outcome and outcome.finishes and updates.old_pods(template)),
             start=release.starts.get(key) if template.is_gang and template.replicas else None,
             rejection=release.rejections.get(key, ""),
+            losses=release.losses.get((key, path), {}),
+            separations=release.separations.get(key, ()),
+            unreachable=release.unreachable.get(key, ()),
         )
     return forecasts
 

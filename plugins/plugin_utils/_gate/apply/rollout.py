@@ -19,7 +19,7 @@ from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.objects import Object, field_at, mapping, mappings, text
 from ....module_utils._kube.results.apply import ObjectResult, RolloutFailure, RolloutStatus, UnreadyPod
-from ....module_utils._kube.results.gate import PRESENT
+from ....module_utils._kube.results.gate import PRESENT, GateResult
 from ....module_utils._kube.results.schedule import MAX_DRAWN, Placement, ScheduleOptions, schedule_report
 from ....module_utils._kube.scheduling.cluster.owners import owners_of
 from ....module_utils._kube_api.api_reader import StatusError, api_path, cluster_error
@@ -71,6 +71,17 @@ def wait_for_rollouts(
                 if time.monotonic() >= deadline or all(status.failed for _subject, status, _value in unfinished):
                     return _diagnose_all(request, client, unfinished)
             time.sleep(max(0, min(options.wait_sleep, deadline - time.monotonic())))
+
+
+def awaited(result: GateResult, applied: Iterable[ObjectResult]) -> list[ObjectResult]:
+    """Return the objects without the unchanged workloads that have a pod on a dead node. These got a warning."""
+    stuck = {rollout.template.key for rollout in result.rollouts if rollout.dead_nodes}
+    stuck.update(workload.template.key for workload in result.workloads if workload.forecast.unreachable)
+    return [
+        each
+        for each in applied
+        if each.changed or (each.subject.kind, each.subject.namespace, each.subject.name) not in stuck
+    ]
 
 
 def _diagnose_all(request: Request, client: Client, unfinished: Sequence[_Unfinished]) -> list[RolloutFailure]:

@@ -125,7 +125,7 @@ def _checks_of_input(request: Request, validation: Validation) -> GateResult:
     loaded, namespace = request.manifests.documents, request.manifests.namespace
 
     def check(documents: list[Document]) -> GateResult:
-        return _checks_with_autoscalers(request.with_documents(documents), validation)
+        return _checks_in_cluster(request.with_documents(documents), validation)
 
     if request.options.state == GATED:
         result = check_with_unknown_values(loaded.documents, check, request.is_substituted)
@@ -134,6 +134,17 @@ def _checks_of_input(request: Request, validation: Validation) -> GateResult:
     findings = [*result.findings, *duplicate_key_findings(loaded.documents, namespace), *request.failures]
     findings += lost_value_findings(loaded.documents, namespace)
     return result._replace(findings=findings)
+
+
+def _checks_in_cluster(request: Request, validation: Validation) -> GateResult:
+    """Each step may check a changed cluster or release again, with the steps before it."""
+    check = partial(_checks_with_autoscalers, validation=validation)
+    if not request.cluster:
+        return check(request)
+    from .changed_workloads import with_changed_workloads
+    from .waiting import with_waits
+
+    return with_changed_workloads(request, partial(with_waits, check=check))
 
 
 def _checks_with_autoscalers(request: Request, validation: Validation) -> GateResult:
@@ -230,7 +241,7 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
     )
     try:
         case_request = read_request(case_options)._replace(policy=request.policy)
-        result = _checks_with_autoscalers(case_request, Validation(case_request))
+        result = _checks_in_cluster(case_request, Validation(case_request))
         message = "; ".join(case_failures(request.policy, case, result, today))
     except InputError as error:
         message = str(error)

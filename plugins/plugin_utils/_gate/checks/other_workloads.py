@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from ....module_utils._base.text import plural
@@ -43,14 +43,18 @@ def blocked_workload_findings(context: CheckContext) -> Iterator[Finding]:
         kind, namespace, name = workload
         if (workload, cause) not in before and (obj := _responsible(governing, namespace, cause, message)):
             by_object.setdefault(obj, {}).setdefault(f"{kind} {namespace}/{name}", message)
-    for obj, reasons in by_object.items():
-        first, *others = sorted(reasons)
-        message = f"{first} keeps running, but could create no new pod: {reasons[first]}"
-        if others:
-            more = f" and {len(others) - MAX_NAMED} more" if len(others) > MAX_NAMED else ""
-            message += f". It also blocks {', '.join(others[:MAX_NAMED])}{more}"
-        fix = f"update {'these workloads' if others else 'that workload'} first, or relax the {obj.kind}"
-        yield Finding.from_certainty(BLOCKS_OTHERS, FRAGILE, obj.subject, message, fix)
+    yield from (blocked_finding(obj.subject, reasons) for obj, reasons in by_object.items())
+
+
+def blocked_finding(subject: Subject, reasons: Mapping[str, str], harm: str = "could create no new pod") -> Finding:
+    """Return the warning for an object because of which some workloads get no new pod. `reasons` is by their title."""
+    first, *others = sorted(reasons)
+    message = f"{first} keeps running, but {harm}: {reasons[first]}"
+    if others:
+        more = f" and {len(others) - MAX_NAMED} more" if len(others) > MAX_NAMED else ""
+        message += f". It also blocks {', '.join(others[:MAX_NAMED])}{more}"
+    fix = f"update {'these workloads' if others else 'that workload'} first, or relax the {subject.kind}"
+    return Finding.from_certainty(BLOCKS_OTHERS, FRAGILE, subject, message, fix)
 
 
 def rejected_workloads(request: Request, namespaces: Container[str] | None = None) -> dict[WorkloadKey, str]:

@@ -17,7 +17,7 @@ from ....module_utils._kube.api.stored_object import KeptField
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.results.gate import CheckedAlone, GateResult
 from ....module_utils._kube.scheduling.cluster.snapshot import in_namespace
-from ..policy.model import NEEDS_NEW_NODE
+from ..policy.model import NEEDS_NEW_NODE, SEPARATES, WAITS_FOR_JOB
 from ..releases.files import identity
 from ..releases.model import DEFAULT_VALUES, PARENT_NOT_BUILT, UNUSED, Build, Chart
 from ..request.findings import LACK_OF_ROOM
@@ -26,7 +26,7 @@ from .stored_objects import as_stored
 
 # The rules whose findings depend on the other pods of the cluster.
 _OF_ROOM = frozenset([*LACK_OF_ROOM, NEEDS_NEW_NODE, "preempts", "quota-exceeded", "rollout-exceeds-quota"]).union(
-    ["affinity-selects-nothing", "claim-of-one-node", "claim-shared", "host-port-conflict"]
+    [SEPARATES, WAITS_FOR_JOB, "affinity-selects-nothing", "claim-of-one-node", "claim-shared", "host-port-conflict"]
 )
 _WITHOUT_EFFECT = ("ClusterRole", "ClusterRoleBinding", "CustomResourceDefinition", "Role", "RoleBinding")
 _WITH_PODS = ("CronJob", "DaemonSet", "Deployment", "Pod", "StatefulSet")

@@ -89,6 +89,12 @@ def requests_for_new_nodes(request: Request, demand: Demand, models: NodeModels)
             yield change._replace(text=f"{text}, which fits on a new node of the autoscaler")
 
 
+def has_node_autoscaler(request: Request) -> bool:
+    """Return whether Karpenter or Cluster Autoscaler may add nodes."""
+    pools, groups = _pools_and_groups(request)
+    return bool(pools) or groups is not None
+
+
 def _pools_and_groups(request: Request) -> tuple[list[Object], list[NodeGroup] | None]:
     manifests = (each.value for each in request.manifests.documents.documents)
     return node_pools([*request.snapshot.of(KIND), *manifests]), find_node_groups(request.snapshot)

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 POLICY_PREFIX = "policy/"
 CHANGE_THE_OBJECT = "change the object"  # the fix of `deny`
 NEEDS_NEW_NODE = "needs-new-node"
+SEPARATES, WAITS_FOR_JOB = "separates-pods", "waits-for-job"
 BLOCKS_OTHERS = "blocks-running-workloads"
 UNBUILT = "unbuilt-kustomization"
 NOT_BUILT, NOT_CHECKED = "release-not-built", "release-not-checked"
@@ -36,7 +37,9 @@ INPUT_RULES = frozenset(
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
-SCHEDULING_RULES = frozenset([NEEDS_NEW_NODE, "preempts", "unknown", "unschedulable", "waiting"])
+SCHEDULING_RULES = frozenset(
+    [NEEDS_NEW_NODE, SEPARATES, WAITS_FOR_JOB, "preempts", "unknown", "unschedulable", "waiting"]
+)
 DRAIN_RULES = frozenset(
     ["drain-blocked", "drain-loses-data", "drain-loses-pod", "drain-pod-returns", "drain-pod-waits", "drain-preempts"]
 )

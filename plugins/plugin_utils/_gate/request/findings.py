@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -19,7 +20,7 @@ from ....module_utils._kube.results.workload import WorkloadReport, subject_of
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.simulation.gangs import ENDING_PODS, NO_ROOM, ORDER, QUEUE, GangStart
 from ....module_utils._kube.scheduling.simulation.rollouts import RolloutResult
-from ..policy.model import POLICY_PREFIX
+from ..policy.model import POLICY_PREFIX, SEPARATES
 
 # What these plugins reject does not depend on the other pods in the cluster.
 _NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
@@ -98,8 +99,10 @@ def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[
         if group and group.is_batch and any(each.template.replicas == 0 for each in workload.placements):
             continue  # These pods have completed, or never exist.
         victims = [pod for each in workload.placements if each.preemption for pod in each.preemption.victims]
-        if victims or surge_victims.get(workload.template.key):
-            yield _preemption_finding(workload, victims or surge_victims[workload.template.key])
+        victims = victims or list(surge_victims.get(workload.template.key, ()))
+        if victims := list({str(pod): pod for pod in (*workload.forecast.losses, *victims)}.values()):
+            yield _preemption_finding(workload, victims)
+        yield from _separation_findings(workload)
         for placement in workload.placements:
             if placement.outcome != YES and not (placement.preemption or placement.follows_pending):
                 # Duplicate manifests are one object for the API server, so they share the finding.
@@ -169,7 +172,7 @@ def _finding(workload: WorkloadReport, placement: Placement) -> Finding:
 def _preemption_finding(workload: WorkloadReport, victims: Sequence[Pod]) -> Finding:
     first = next((each for each in workload.placements if each.preemption), None)
     start = "it runs" if first else "its rollout finishes"
-    if not (first or workload.forecast.rolls_out):
+    if not (first or workload.forecast.rolls_out or workload.forecast.losses):
         start = "if this or a later release changes the pods, its rollout finishes"
     message = f"{start} only after the scheduler evicts {_names(victims)}"
     by_fate: dict[str, list[Pod]] = {}
@@ -179,7 +182,26 @@ def _preemption_finding(workload: WorkloadReport, victims: Sequence[Pod]) -> Fin
     for fate in sorted(by_fate, key=lambda fate: " runs on " in fate)[:MAX_NAMED_PODS]:  # The worst come first.
         message += f"; {_names(by_fate[fate])}: {fate}" if len(victims) > 1 else f"; {fate}"
     fix = (_fix(first) if first else "") or "add capacity"
-    return Finding.from_certainty("preempts", FRAGILE, workload.subject, message, fix, workload.template.path)
+    certainty = BLOCKED if workload.forecast.losses else FRAGILE
+    return Finding.from_certainty("preempts", certainty, workload.subject, message, fix, workload.template.path)
+
+
+def _separation_findings(workload: WorkloadReport) -> Iterator[Finding]:
+    """Yield a warning for each workload whose pods require the nodes that this one leaves."""
+    first = {each.workload: each for each in reversed(workload.forecast.separations)}
+    for (kind, namespace, name), separation in sorted(first.items()):
+        message = (
+            f"the release moves its pods away from {kind} {namespace}/{name}, whose pod affinity requires them:"
+            f" the pod {separation.pod} stays on {separation.node}"
+        )
+        if not separation.can_follow:
+            fix = f"make room for {name} beside the new pods, or change its pod affinity; until then, do not restart it"
+        elif kind in ("Deployment", "StatefulSet"):
+            command = shlex.join(["kubectl", "rollout", "restart", f"{kind.lower()}/{name}", "-n", namespace])
+            fix = f"after the rollout, run: {command}"
+        else:
+            fix = f"after the rollout, replace the pod {separation.pod}"
+        yield Finding.from_certainty(SEPARATES, FRAGILE, workload.subject, message, fix, workload.template.path)
 
 
 def _fix(placement: Placement) -> str:

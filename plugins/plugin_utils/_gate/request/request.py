@@ -38,6 +38,7 @@ from ....module_utils._kube.lint.framework.creators import Lookup
 from ....module_utils._kube.results.gate import ABSENT, GATED, NO_MANIFEST, PRESENT
 from ....module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
+from ....module_utils._kube.scheduling.scaling.planned_nodes import with_daemon_pods
 from ....module_utils._kube.validation.custom.catalog import CRD
 from ..policy.model import Policy
 from ..releases.budget import Budget
@@ -215,8 +216,9 @@ def as_one_release(request: Request) -> Request:
     if options.create_namespace and documents and (cluster or options.state == PRESENT):
         documents = [*documents, *_new_namespace(manifests, request.snapshot)]
     if cluster:
-        objects = (document.value for document in without_past_and_derived(documents))
-        snapshot = without_replaced_pods(cluster.snapshot, objects, manifests.namespace, manifests.template_paths)
+        objects = [document.value for document in without_past_and_derived(documents)]
+        snapshot = with_daemon_pods(cluster.snapshot, manifests.gates, objects, manifests.namespace)
+        snapshot = without_replaced_pods(snapshot, objects, manifests.namespace, manifests.template_paths)
         cluster = cluster._replace(snapshot=snapshot)
     return request._replace(manifests=manifests, cluster=cluster).with_documents(documents)
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ...api.edits import Edit, either
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import field_at
@@ -23,10 +25,11 @@ FIXES = {
 
 
 def check(context: CheckContext) -> Diagnostics:
+    yield from _staying_on_dead_nodes(context)
     for key, rollout in context.rollouts.items():
         workload = context.by_key.get(key)
         if workload and rollout.dead_nodes:
-            yield _beside_dead_nodes(workload, rollout)
+            yield _beside_dead_nodes(context, workload, rollout)
         elif workload and rollout.unready_pods:
             # An error would keep the corrected template from being applied, which must come first.
             delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
@@ -42,9 +45,23 @@ def check(context: CheckContext) -> Diagnostics:
             yield hanging_rollout(context, workload, f"{problem}: {rollout.message}", fix)
 
 
-def _beside_dead_nodes(workload: Workload, rollout: RolloutResult) -> Diagnostic:
-    nodes = " ".join(rollout.dead_nodes)
-    fix = f"first repair the node, or make sure that it is off, and then run: kubectl delete node {nodes}"
+def _staying_on_dead_nodes(context: CheckContext) -> Diagnostics:
+    for key, forecast in context.forecasts.items():
+        workload, rollout = context.by_key.get(key), context.rollouts.get(key)
+        if workload and forecast.unreachable and not (rollout and rollout.dead_nodes):
+            pod, *others = forecast.unreachable
+            message = f"its pod {pod.name} stays on the unreachable node {pod.node_name}, which it tolerates forever"
+            message += f", like {len(others)} more of its pods" if others else ""
+            fix = _node_fix(sorted({each.node_name for each in forecast.unreachable}))
+            yield Diagnostic(workload, FRAGILE, workload.field("tolerations"), message, fix)
+
+
+def _node_fix(nodes: Sequence[str]) -> str:
+    return f"first repair the node, or make sure that it is off, and then run: kubectl delete node {' '.join(nodes)}"
+
+
+def _beside_dead_nodes(context: CheckContext, workload: Workload, rollout: RolloutResult) -> Diagnostic:
+    fix = _node_fix(rollout.dead_nodes)
     if workload.kind == "DaemonSet":
         field, count = "spec.updateStrategy.rollingUpdate.maxUnavailable", len(rollout.dead_nodes) + 1
         budget = Edit(f"set {field} to {count} while they are down", {field: count})
@@ -52,6 +69,12 @@ def _beside_dead_nodes(workload: Workload, rollout: RolloutResult) -> Diagnostic
         return Diagnostic(
             workload, BLOCKED, "spec.template", message, either("repair or remove the unreachable nodes", budget)
         )
+    updates = context.updates
+    if updates.changes_nothing(workload.ref) or (
+        workload.kind == "Deployment" and updates.looks_unchanged(workload.ref)
+    ):
+        message = f"this release starts no rollout, but the workload lacks a pod: {rollout.message}"
+        return Diagnostic(workload, FRAGILE, "spec.template", message, fix)
     problem = "the rollout waits for good"
     if field_at(workload.owner.value, "spec.strategy.type") == "Recreate":
         problem = "with Recreate, the controller stops all other pods, and then waits for good"

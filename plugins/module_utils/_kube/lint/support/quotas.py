@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ...api.objects import HOSTNAME, mapping, string_map
+from ...api.objects import HOSTNAME, field_at, mapping, string_map, text
 from ...api.quantity import ZERO, Quantity, multiply, total
 from ...api.selectors import EVERYTHING, selects
 from ...api.workloads import pod_templates
@@ -88,7 +88,8 @@ class PodEvaluator:
         for name, pod in list(others.items()):
             metadata = mapping(pod.get("metadata"))
             matches = (selects(each, string_map(metadata.get("labels"))) for each in selectors if each)
-            if ("Pod", quota.namespace, name) in workloads or (not metadata.get("ownerReferences") and any(matches)):
+            is_adopted = not metadata.get("ownerReferences") and any(matches)
+            if ("Pod", quota.namespace, name) in workloads or is_adopted or self._is_leaving(pod):
                 own.append(others.pop(name))
         replaced = list(self.usage_of_pods(quota, own))
         used = {name: max(amount - _sum(replaced, name), ZERO) for name, amount in quota.used.items()}
@@ -96,6 +97,11 @@ class PodEvaluator:
             remaining = list(self.usage_of_pods(quota, others.values()))
             used.update({name: _sum(remaining, name) for name in untracked})
         return used
+
+    def _is_leaving(self, pod: Object) -> bool:
+        """The status counts a pod that terminates on a node which responds, until it has stopped."""
+        cluster = self._context.cluster if field_at(pod, "metadata.deletionTimestamp") else None
+        return bool(cluster and cluster.with_names([text(field_at(pod, "spec.nodeName"))]) & ~cluster.unreachable)
 
     def usage_of_pods(self, quota: Quota, pods: Iterable[Object]) -> Iterator[Mapping[str, Quantity]]:
         """Yield the usage of each well-formed pod of the cluster that the quota applies to (PodUsageFunc)."""

@@ -199,6 +199,14 @@ class Updates:
         """Return whether the workload runs, and nothing shows that applying it starts a rollout."""
         return bool(self.old_pods(template)) and not self.changes_pods(template)
 
+    def changes_nothing(self, template: PodTemplateRef) -> bool:
+        """Return whether a stored workload keeps its template and its number of replicas, even if it has no pod."""
+        if field_at(self._stored(template), "spec.replicas") != template.replicas or not self._stored(template):
+            return False
+        if self.old_pods(template):
+            return not self.changes_pods(template)
+        return self._changes_template(template, self._removed_fields(template)) is False
+
     def holds_pods(self, template: PodTemplateRef) -> bool:
         """Return whether all pods run, and their controller uses the template only after one of them is deleted."""
         if not defers_template(template):
@@ -210,7 +218,7 @@ class Updates:
             return all(((stored or pods[0]).get(name) or None) == (template.spec.get(name) or None) for name in names)
         return 0 < (template.replicas or 0) <= len(pods)
 
-    def blocking_pods(self, template: PodTemplateRef) -> dict[str, str]:
+    def blocking_pods(self, template: PodTemplateRef, replaces: bool = True) -> dict[str, str]:
         """Return the unready pods for which a StatefulSet waits before it replaces, adds or removes any, with states.
 
         With OrderedReady, the controller stops at the first unready pod, even if that pod is outdated
@@ -231,7 +239,7 @@ class Updates:
             return {}
         adds = any(ordinal not in by_ordinal for ordinal in range(min(unready), wanted.stop))
         removes = any(ordinal not in wanted for ordinal in by_ordinal)
-        return dict(unready.values()) if adds or removes or self.changes_pods(template) else {}
+        return dict(unready.values()) if adds or removes or (replaces and self.changes_pods(template)) else {}
 
     def keeps_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.

@@ -142,7 +142,7 @@ class NodeModels:
             own = (model.node, source.labels.get(HOSTNAME))
             labels = {key: name if value in own else value for key, value in source.labels.items()}
             yield {**document, "metadata": {"name": name, "labels": {**labels, **dict(model.labels)}}, "status": status}
-            yield from (_moved(each, name) for each in self._attached.get(model.node, ()))
+            yield from (moved(each, name) for each in self._attached.get(model.node, ()))
 
 
 def healthy(node: Object) -> dict[str, Any]:
@@ -168,7 +168,8 @@ def _is_daemon_pod(pod: Object) -> bool:
     return any(kind == "DaemonSet" for kind, _namespace, _name in owners_of(pod)) and not is_terminal(pod)
 
 
-def _moved(document: Object, node: str) -> Object:
+def moved(document: Object, node: str) -> Object:
+    """Return a copy of a Pod, CSINode or ResourceSlice for another node."""
     if document["kind"] == "CSINode":
         return {**document, "metadata": {"name": node}}
     metadata = {**mapping(document.get("metadata")), "name": f"{namespaced_name(document)[1]}-{node}"}

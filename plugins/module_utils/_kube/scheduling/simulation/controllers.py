@@ -98,7 +98,7 @@ class Controller:
             return True
         for claim in filter(storage.attaches_to_one_node, storage.claims_of(pod.pod_info)):  # The scheduler ignores it.
             users = [old for old in self._deleted if claim.name in old.pod_info.claim_names]
-            if unstoppable := list(filter(self._is_on_dead_node, users)):
+            if unstoppable := list(filter(self.is_on_dead_node, users)):
                 self.awaited = unstoppable
                 self._blocked.add(pod)
             elif not self.limits.unavailable:
@@ -214,7 +214,7 @@ class Controller:
         staying = {pod: node for pod, node in old.items() if self.limits.surge and pod.ready and node in wanted}
         leaving = {node for pod, node in old.items() if pod not in staying}
         for pod in old:
-            if self._is_on_dead_node(pod):  # `Release` knows when the controller waits for it.
+            if self.is_on_dead_node(pod):  # `Release` knows when the controller waits for it.
                 self._queue.discard(pod)
             elif pod not in staying:
                 self._queue.delete(pod)
@@ -262,12 +262,13 @@ class Controller:
             yield from self._pause()
 
     def _wait_for_end(self, deleted: Sequence[Pod]) -> Rounds:
-        self.awaited = list(filter(self._is_on_dead_node, deleted))
+        self.awaited = list(filter(self.is_on_dead_node, deleted))
         yield True
         while self.awaited:
             yield True
 
-    def _is_on_dead_node(self, pod: Pod) -> bool:
+    def is_on_dead_node(self, pod: Pod) -> bool:
+        """Return whether a pod has a node that does not respond."""
         number = self._cluster.pods.node_of(pod)
         return number is not None and bool(self._cluster.unreachable >> number & 1)
 

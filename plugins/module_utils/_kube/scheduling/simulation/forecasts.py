@@ -10,9 +10,12 @@ from itertools import islice
 from typing import NamedTuple, Optional
 
 from ...api.workloads import PodTemplateRef
+from ..cluster.pod import Pod
 from ..results.scheduler import Scheduler
 from .gangs import GangStart
+from .partners import Separation
 from .sequence import Simulation
+from .successors import Reason
 
 MAX_ADDED_PODS = 2000  # A maximum beyond this stands for "no limit", and would take long to simulate.
 
@@ -35,6 +38,9 @@ class Forecast(NamedTuple):
     all_run: bool = False  # The simulation of the release leaves none of its pods Pending.
     start: Optional[GangStart] = None  # of a job that needs its pods at once
     rejection: str = ""  # why a quota keeps a workload that runs from creating a pod
+    losses: Mapping[Pod, Sequence[Reason]] = {}  # the victims that cost another workload a pod, and why
+    separations: Sequence[Separation] = ()  # the pods that its rollout leaves behind
+    unreachable: Sequence[Pod] = ()  # its pods that stay on a dead node, because they tolerate that forever
 
 
 def scaling_ceiling(scheduler: Scheduler, template: PodTemplateRef, maximum: int) -> Optional[Ceiling]:

@@ -25,13 +25,16 @@ from ..results.replicas import NEW_REVISION, REVISION_LABELS, Replica
 from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .controllers import Controller, settle
 from .gangs import Gangs, GangStart, stages
+from .partners import Separation, dependents, separations
 from .queue import Queue
 from .rollouts import DURING, RolloutResult, rehearse_rollout, rollout_result, rolls_out, waiting_for_dead_nodes
 from .sequence import Simulation, is_ordered
-from .successors import Owners
+from .successors import Owners, Reason
+from .victims import harms
 
 Results = Iterator[tuple[int, SchedulingResult]]
 """Results with the index of their template. A later one for the same replica replaces the earlier one."""
+_LACK_OF_ROOM = (Reason.UNSCHEDULABLE, Reason.PREDECESSOR)
 
 
 class Release:
@@ -41,6 +44,9 @@ class Release:
         self.owners = Owners(scheduler.cluster)
         self.outcomes: dict[WorkloadKey, RolloutResult] = {}  # how far each controller comes
         self.rejections: dict[WorkloadKey, str] = {}  # why a quota stops it
+        self.losses: dict[tuple[WorkloadKey, str], dict[Pod, list[Reason]]] = {}  # like these, see `Forecast`
+        self.separations: dict[WorkloadKey, list[Separation]] = {}
+        self.unreachable: dict[WorkloadKey, list[Pod]] = {}
         self.starts: dict[WorkloadKey, GangStart] = {}
         self._scheduler, self._cluster = scheduler, scheduler.cluster
         self._templates, self._updates = templates, updates
@@ -57,6 +63,7 @@ class Release:
         """Yield the result of each distinct pod, as if it were the only new one. The cluster is unchanged afterward."""
         with self._cluster.dry_run():
             queue = Queue(self._scheduler, Owners(self._cluster))
+            queue.remove_leaving()
             self._place_running_pods()
             for controller in [self._controller(queue, template) for template in self._distinct]:
                 template, missing = controller.template, controller.missing
@@ -75,17 +82,24 @@ class Release:
         hooks = [template for template in self._distinct if self._runs_first(template)]
         for hook in hooks:
             with self._cluster.dry_run():
+                queue = Queue(self._scheduler, self.owners, with_scores)
+                queue.remove_leaving()
                 if runs_before_update(hook.owner):
                     self._place_running_pods()
-                yield from self._apply(Queue(self._scheduler, self.owners, with_scores), [hook], with_scores)
+                yield from self._apply(queue, [hook], with_scores)
         self._place_running_pods()
         queue = Queue(self._scheduler, self.owners, with_scores)
         queue.quotas.admitted.update(self._pending_pods())
         for pod in self._rivals():
             queue.add(Replica(pod))
+        queue.remove_leaving()
+        released = {pod: key for key, pods in self._cluster.replaced.items() for pod, _number in pods}
+        together = dependents(self._cluster, released) if released else {}
         others = [each for each in self._distinct if not any(each is hook for hook in hooks)]
         others = [each for each in others if not (each.is_gang and each.replicas)]
         yield from self._apply(queue, [each for each in others if not _leaves_no_pods(each)], with_scores)
+        for key, separation in separations(self._scheduler, self.owners, together):
+            self.separations.setdefault(key, []).append(separation)
         for template in filter(_leaves_no_pods, others):
             with self._cluster.dry_run():
                 yield from self._apply(Queue(self._scheduler, self.owners, with_scores), [template], with_scores)
@@ -112,8 +126,12 @@ class Release:
 
     def rollouts(self, of_new_workloads: bool) -> Iterator[RolloutResult]:
         """After `schedule`, yield the rollouts that it has started, and the next one of the other running workloads."""
-        for template in filter(rolls_out, self._distinct):
+        for template in self._distinct:
             unready, pods = self._updates.blocking_pods(template), self._pods.get(template.key, [])
+            if not rolls_out(template):  # With OnDelete, the controller still adds and removes pods.
+                if unready := self._updates.blocking_pods(template, replaces=False):
+                    yield self._with_old_pods(self.outcomes[template.key], unready)
+                continue
             if template.key in self._updated:
                 result = self.outcomes[template.key]
             elif self._running(template):
@@ -181,6 +199,9 @@ class Release:
         for controller in controllers:
             template = controller.template
             self.outcomes[template.key] = rollout_result(queue, controller)
+            self.losses[template.key, template.path] = _losses(queue, controller)
+            if template.kind != "DaemonSet":
+                self.unreachable[template.key] = list(filter(controller.is_on_dead_node, controller.kept.values()))
             yield from self._indexed(template, self._kept(controller))
             yield from self._indexed(template, self._unfinished(controller, with_scores))
             yield from self._indexed(template, self._held_back(controller))
@@ -262,6 +283,13 @@ class Release:
         """Try the replicas that do not run, without the old pods. If they fit then, only the rollout is at fault."""
         if not (missing := controller.missing):
             return
+        if controller.awaited and self._updates.changes_nothing(controller.template):
+            for replica in missing:
+                blocked = f"{replica.pod.name} isn't created before {controller.awaited[0].name} has stopped"
+                yield SchedulingResult(
+                    replica, self._scheduler.new_cycle(replica.pod.pod_info), FitResult(), blocked=blocked
+                )
+            return
         with self._cluster.dry_run():
             for pod in (*controller.old, *(controller.pods.get(replica.number) for replica in missing)):
                 if pod:
@@ -310,6 +338,20 @@ class Release:
         """Return whether a hook runs without the new pods. Pod affinity may need pods that are unknown."""
         is_apart = template.kind in ("Job", "Pod") and not template.group and runs_apart(template.owner)
         return is_apart and not next(self._scheduler.replicas(template)).pod.pod_info.affinity
+
+
+def _losses(queue: Queue, controller: Controller) -> dict[Pod, list[Reason]]:
+    """Return the victims that do not return. One that only lacks room does so once a Job or a hook has ended."""
+    template = controller.template
+    if template.replicas == 0 or template.kind == "CronJob":  # This release creates no pod.
+        return {}
+    ends = _leaves_no_pods(template) or bool(template.group and template.group.is_batch)
+    losses = {}
+    for victim in controller.victims:
+        reasons = [reason for reason in harms(queue, victim) if not (ends and reason in _LACK_OF_ROOM)]
+        if reasons and victim.node_name:
+            losses[victim] = reasons
+    return losses
 
 
 def _leaves_no_pods(template: PodTemplateRef) -> bool:
