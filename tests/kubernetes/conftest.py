@@ -18,6 +18,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 from ansible_collections.quorum.kube.tests.kubernetes.discovery import Discovery
 from ansible_collections.quorum.kube.tests.kubernetes.ports import reserved_port
+from xdist.workermanage import WorkerController
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -93,6 +94,19 @@ def module_port() -> Iterator[int]:
     """A port for one program that serves all tests of a module."""
     with reserved_port() as reserved:
         yield reserved
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """In a worker of xdist, send the counts to the process that prints them."""
+    if "PYTEST_XDIST_WORKER" in os.environ:
+        counts = [(category, compared, totals.DIFFERENCES[category]) for category, compared in totals.TOTALS.items()]
+        session.config.workeroutput["totals"] = counts
+
+
+def pytest_testnodedown(node: WorkerController, error: object) -> None:
+    if not error:
+        for counts in node.workeroutput["totals"]:
+            totals.count(*counts)
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

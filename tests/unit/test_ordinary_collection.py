@@ -12,7 +12,12 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-PLUGINS = sorted(ROOT.glob("plugins/**/*.py"))
+# No other file can refer to Ansible, so none needs to be parsed.
+PLUGINS = [
+    path
+    for path in sorted(ROOT.glob("plugins/**/*.py"))
+    if re.search(r"ansible|ActionModule|sys\.modules", path.read_text("utf-8"))
+]
 MAY_USE_PRIVATE_NAMES = ("plugins/action/", "plugins/callback/", "plugins/lookup/", "plugins/plugin_utils/_run/")
 
 
