@@ -31,9 +31,9 @@ TAINT = {"key": "dedicated", "value": "batch", "effect": "NoSchedule"}
 class MixedCluster:
     """The `objects` of the cluster, and the manifests of the `release`. One pod is Pending, and needs a whole node."""
 
-    def __init__(self, size: int, seed: int) -> None:
+    def __init__(self, size: int, seed: int, cpus: int = 32) -> None:
         self._random = random.Random(seed)
-        self.nodes = [_node(number) for number in range(size)]
+        self.nodes = [_node(number, cpus) for number in range(size)]
         self.objects = list(self.nodes)
         self._load = Counter(dict.fromkeys(range(size), 0))
         running = []
@@ -113,11 +113,11 @@ def _rules(name: str, partner: str) -> dict[str, Manifest]:
     }
 
 
-def _node(number: int) -> Manifest:
+def _node(number: int, cpus: int) -> Manifest:
     node = large_cluster.node(number)
     node["metadata"]["labels"]["disk"] = ("ssd", "hdd")[number % 2]
     node["spec"]["taints"] = [TAINT] if number % 10 == 9 else []
-    node["status"]["allocatable"]["cpu"] = "32"
+    node["status"]["allocatable"]["cpu"] = str(cpus)
     return node
 
 
