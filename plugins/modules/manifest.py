@@ -462,8 +462,8 @@ capacity:
       The answers are V(yes), V(no), V(unknown) or V(not checked). It is C(tight) if the order of the pods decides.
       C(services) has each workload that the loss affects, with the number of its C(replicas) that are C(kept).
     - C(devices) has the extended resources that pods request, and C(kinds) the sums for each kind of node.
-    - The C(removable) nodes can go together. With O(drain_remove), all values describe the cluster without the
-      C(removed) nodes, and C(stranded) has the pods that then get no node.
+    - The C(removable) nodes can be removed together. With O(drain_remove), all values describe the cluster without
+      the C(removed) nodes, and C(stranded) has the pods that then get no node.
   returned: if the options are valid and O(survive) is set without manifests
   type: dict
   sample:

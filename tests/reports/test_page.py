@@ -119,8 +119,10 @@ def test_a_cluster_opens_with_its_capacity(chromium: Browser, page: Page, size: 
     width, height = SIZES[size]
     open_page(chromium, page("capacity"), width=width, height=height, dark=dark)
 
-    services = "shop/db would stay down, and shop/search would be down until you delete the Node"
-    assert [f"Cluster depends on 1 of its 5 nodes: {services}"] == texts(chromium, "h1")
+    worst = "at worst, if node-1 fails, shop/db would stay down"
+    assert [f"Cluster depends on 1 of its 5 nodes; {worst}"] == texts(chromium, "h1")
+    assert ["node-1", "node-4"] == texts(chromium, ".node h3")[:2]
+    assert chromium.value("document.querySelector('.node h3').getBoundingClientRect().bottom") < height
     assert ["50%", "62%", "shop/db stays down", "no: a local volume"] == texts(
         chromium, ".node:first-child :is(.usage b, .answer span)"
     )

@@ -1,22 +1,24 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The capacity of a cluster: what each node holds, what its loss means, and whether it can be given back."""
+"""The capacity of a cluster: what each node holds, what its loss means, and whether it can be removed."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from enum import IntEnum
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 from ..api.objects import HOSTNAME
 from ..api.workloads import WorkloadKey
+from ..scheduling.plans.obstacles import listed
 from ..scheduling.scaling.usage import DeviceUsage, Usage
 from ..scheduling.simulation.successors import Reason
 from .schedule import YES
 
 NOT_CHECKED = "not checked"
-MAX_SENTENCES = 2  # about the workloads of one row; a last one counts the others
+ALL_PLACED = "all pods get a node"
+MAX_NAMED = 4  # of the workloads of one row to which the same happens
 
 
 class Harm(IntEnum):
@@ -31,7 +33,10 @@ class Harm(IntEnum):
 
 
 class Outage(NamedTuple):
-    """What a loss does to a workload, of whose `replicas` so many are `kept` ready unless somebody acts."""
+    """What a loss does to a workload, of whose `replicas` so many are `kept` ready unless somebody acts.
+
+    Workloads with the same `effect` share one sentence, in which their `label`s replace `{}`.
+    """
 
     workload: WorkloadKey
     harm: Harm
@@ -39,6 +44,8 @@ class Outage(NamedTuple):
     replicas: int
     kept: int
     sentence: str
+    effect: str
+    label: str
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `services`."""
@@ -50,6 +57,18 @@ class Outage(NamedTuple):
             "kept": self.kept,
             "message": self.sentence,
         }
+
+
+def loss_text(remarks: Sequence[str], outages: Sequence[Outage], limit: Optional[int] = MAX_NAMED) -> str:
+    """Return what a loss does. Each effect has one sentence, with up to `limit` of its workloads."""
+    groups: dict[str, list[Outage]] = {}
+    for outage in outages:
+        groups.setdefault(outage.effect, []).append(outage)
+    sentences = [
+        effect.format(listed((each.label for each in group), limit or len(group))) if group[1:] else group[0].sentence
+        for effect, group in groups.items()
+    ]
+    return "; ".join([*remarks, *sentences]) or ALL_PLACED
 
 
 class NodeCapacity(NamedTuple):
@@ -67,6 +86,7 @@ class NodeCapacity(NamedTuple):
     tight: bool = False  # The order of the pods decides if all get a node after that loss.
     services: Sequence[Outage] = ()  # the worst first
     devices: Mapping[str, DeviceUsage] = {}  # those of `Capacity.devices` that it lists
+    remarks: Sequence[str] = ()  # what `if_it_fails` says before the services
 
     @property
     def harm(self) -> int:
@@ -76,11 +96,12 @@ class NodeCapacity(NamedTuple):
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `nodes`."""
         devices = {name: each._asdict() for name, each in self.devices.items()}
-        return {**self._asdict(), "services": [outage.as_dict() for outage in self.services], "devices": devices}
+        values = {name: value for name, value in self._asdict().items() if name != "remarks"}
+        return {**values, "services": [outage.as_dict() for outage in self.services], "devices": devices}
 
 
 class Capacity(NamedTuple):
-    """The nodes that are left without the `removed` ones. The `removable` ones can go together, as `command` checks."""
+    """The nodes that are left without the `removed` ones. The `removable` ones can be removed together."""
 
     survive: int
     survive_key: str

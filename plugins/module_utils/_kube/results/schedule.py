@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple, Optional
 
@@ -33,7 +33,7 @@ from ..scheduling.simulation.release import Release, Results
 from ..scheduling.simulation.rollouts import RolloutResult, simulate_rollouts
 from ..scheduling.simulation.sequence import Simulation
 from ..scheduling.simulation.successors import Owner, Owners
-from ..scheduling.simulation.survival import Survival, simulate_losses
+from ..scheduling.simulation.survival import Survival, silent, simulate_losses
 from .qos import decoding_errors
 
 YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
@@ -61,6 +61,7 @@ class ScheduleOptions(NamedTuple):
     node_losses: Sequence[int] = ()  # further numbers of lost nodes, for a policy
     removed: Sequence[str] = ()  # the nodes that are deleted before any loss
     max_explained: int = MAX_LISTED  # A higher one fills more placements, but adds nothing to `as_dict`.
+    progress: Callable[[str], None] = silent  # gets a short text before each step of a long computation
 
 
 _DEFAULT_OPTIONS = ScheduleOptions()
@@ -234,9 +235,9 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
     )
     changed = {key for (key, _path), forecast in forecasts.items() if forecast.rolls_out}
     release.owners.rejected = {key: message for key, message in (rejected or {}).items() if key not in changed}
-    losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed)
+    losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed, progress=options.progress)
     if not workloads:
-        losses = partial(losses, safe_nodes=lambda absent: Headroom(scheduler, release.owners).safe_nodes(absent))
+        losses = partial(losses, bound=Headroom(scheduler, release.owners).risk)
     if options.survive is not None:
         report.survival.extend(losses(options.survive, options.survive_key))
     node_losses = [loss for count in options.node_losses for loss in losses(count, HOSTNAME)]

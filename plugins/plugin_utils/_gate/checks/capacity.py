@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The option `survive` without manifests: what each node holds, what its loss means, and whether it can go."""
+"""The option `survive` without manifests: what each node holds, what its loss means, and whether it is spare."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import NamedTuple
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import HOSTNAME
-from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, Capacity, NodeCapacity, Outage
+from ....module_utils._kube.results.capacity import NOT_CHECKED, Capacity, NodeCapacity, Outage, loss_text
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
 from ....module_utils._kube.scheduling.cluster.cache import Cluster
@@ -31,10 +31,11 @@ from ..request.request import Request
 from .other_workloads import rejected_workloads, unknown_loss_findings
 from .outages import Services
 
-ALL_PLACED = "all pods get a node"
-MIN_CHECKED = 20  # the emptiest workers
-# In simulated pods. Beyond the first limit, only the `MIN_CHECKED` get an answer.
-USUAL_EFFORT, MAX_EFFORT = 2_000, 150_000
+_UNLABELED = "not checked: it lacks the label"
+MIN_CHECKED = 10  # the emptiest workers
+# In simulated pods. Beyond the first limit, only the `MIN_CHECKED` get an answer, unless the user asks for all.
+USUAL_EFFORT, MAX_EFFORT = 4_000, 150_000
+TOGETHER_EFFORT = 3_000  # for the search for nodes that can be removed together
 
 
 class _Loss(NamedTuple):
@@ -74,11 +75,11 @@ def with_capacity(result: GateResult, request: Request) -> GateResult:
 
     removals = Removals(scheduler, owners, losses, key, removed)
     emptiest = sorted(names, key=lambda name: max(nodes[name].cpu_percent, nodes[name].memory_percent))
-    objections = _objections(removals, emptiest)
+    objections = _objections(removals, emptiest, options)
     for name, objection in objections.items():
         answer = YES if objection is None else NO if objection.is_certain else UNKNOWN
         nodes[name] = nodes[name]._replace(can_go=answer, reason=objection.reason if objection else "")
-    removable = _together(removals, [name for name in emptiest if nodes[name].can_go == YES])
+    removable = _together(removals, [name for name in emptiest if nodes[name].can_go == YES], options)
     command = _command(options, [*removed, *removable]) if removable else ""
     counted = "" if options.cluster.live else _counted(snapshot)
     capacity = capacity._replace(nodes=list(nodes.values()), removable=removable, command=command, counted=counted)
@@ -127,10 +128,8 @@ def _loss(cluster: Cluster, services: Services, loss: Survival) -> _Loss:
     bare = sorted(str(pod) for pod in loss.fates if pod.reason is Reason.NO_CONTROLLER)
     stranded = [*(str(pod) for pod in loss.unplaced if not pod.is_unknown), *bare]
     unlucky = {str(pod) for pods in loss.by_order for pod in pods} if loss.is_tight else set()
-    outages = services.outages(
-        loss.lost_nodes,
-        (pod for pod in loss.fates if pod.reason is not Reason.UNSCHEDULABLE or str(pod) not in unlucky),
-    )
+    by_luck = [pod for pod in loss.unplaced if str(pod) in unlucky]
+    outages = services.outages(loss.lost_nodes, (pod for pod in loss.fates if pod not in by_luck))
     phrases = [f"{TIGHT}{one_or_count(unlucky)} may get no node"] if unlucky else []
     left = _control_plane_left(cluster, loss)
     if left == 0:  # Then nothing recreates any pod.
@@ -147,39 +146,36 @@ def _node(cluster: Cluster, name: str, key: str, loss: _Loss | None, usage: Usag
     node = NodeCapacity(name, cluster.values(key)[cluster.number[name]] or "", *percentages, NOT_CHECKED, "", [])
     node = node._replace(devices=usage.devices)
     if loss is None:
-        return node._replace(if_it_fails="not checked: it lacks the label")
-    phrases = ["it is down", *loss.phrases] if _is_down(cluster, name) else list(loss.phrases)
-    phrases += (outage.sentence for outage in loss.outages[:MAX_SENTENCES])
-    if others := len(loss.outages[MAX_SENTENCES:]):
-        phrases.append(f"{plural(others, 'more workload')} {'are' if others > 1 else 'is'} affected")
-    text = "; ".join(phrases) or ALL_PLACED
-    return node._replace(
-        survives=loss.survives, if_it_fails=text, stranded=loss.stranded, tight=loss.is_tight, services=loss.outages
-    )
+        return node._replace(if_it_fails=_UNLABELED, remarks=[_UNLABELED])
+    remarks = ["it is down", *loss.phrases] if _is_down(cluster, name) else loss.phrases
+    node = node._replace(if_it_fails=loss_text(remarks, loss.outages), remarks=remarks, services=loss.outages)
+    return node._replace(survives=loss.survives, stranded=loss.stranded, tight=loss.is_tight)
 
 
-def _objections(removals: Removals, names: Sequence[str]) -> Mapping[str, Objection | None]:
+def _objections(removals: Removals, names: Sequence[str], options: GateOptions) -> Mapping[str, Objection | None]:
     """Return the answer for each node alone, without the nodes for which there is no time."""
     found: dict[str, Objection | None] = {}
     checked = 0
-    for name in names:
+    for number, name in enumerate(names, start=1):
         if objection := removals.plain_objection([name]):
             found[name] = objection
-        elif removals.effort < (MAX_EFFORT if checked < MIN_CHECKED else USUAL_EFFORT):
+        elif options.is_thorough or removals.effort < (MAX_EFFORT if checked < MIN_CHECKED else USUAL_EFFORT):
+            options.schedule.progress(f"checking the removal of node {number} of {len(names)}")
             found[name] = removals.objection([name])
             checked += 1
     return found
 
 
-def _together(removals: Removals, names: Sequence[str]) -> list[str]:
-    """Return nodes that can go together, from those that each can. Another set may be larger.
+def _together(removals: Removals, names: Sequence[str], options: GateOptions) -> list[str]:
+    """Return nodes that can be removed together, from those that each can. Another set may be larger.
 
     Each try drains all chosen nodes again, so it adds twice as many after a success.
     """
-    removals.limit = removals.effort + min(max(removals.effort // 2, 2 * USUAL_EFFORT), MAX_EFFORT // 10)
+    removals.limit = removals.effort + TOGETHER_EFFORT
     chosen, rest, step = list(names[:1]), names[1:], 1
     while rest and removals.effort < removals.limit:
         tried = rest[:step]
+        options.schedule.progress(f"checking the removal of {len(chosen) + len(tried)} nodes together")
         if removals.objection([*chosen, *tried]) is None:
             chosen, rest, step = [*chosen, *tried], rest[step:], 2 * step
         elif len(tried) > 1:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from functools import partial
 
@@ -14,6 +14,7 @@ from ....module_utils._kube.api.findings import BLOCKED, FRAGILE, NOTE, Finding,
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.lint.rules.loss_not_survived import SUCCESSOR_FIXES
 from ....module_utils._kube.results.gate import DrainSummary, GateResult
+from ....module_utils._kube.scheduling.plans.autoscaled import lowered_maxima
 from ....module_utils._kube.scheduling.plans.idle import idle_without_node
 from ....module_utils._kube.scheduling.plans.obstacles import listed
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
@@ -37,6 +38,7 @@ _API_VERSIONS = {
     **dict.fromkeys(("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"), "apps/v1"),
     **dict.fromkeys(("Node", "PersistentVolumeClaim", "Pod", "ReplicationController"), "v1"),
     **dict.fromkeys(("CronJob", "Job"), "batch/v1"),
+    "HorizontalPodAutoscaler": "autoscaling/v2",
 }
 
 
@@ -58,6 +60,7 @@ def with_drains(result: GateResult, request: Request, today: date) -> GateResult
         idle = idle_without_node(scheduler, owners, scheduler.cluster.with_names(options.drain))
         fix = "keep a node that it can use, or relax its scheduling constraints"
         findings += (Finding.from_certainty("drain-pod-waits", FRAGILE, _subject(key), message, fix) for key in idle)
+        findings += _autoscaler_findings(scheduler, owners, options.drain)
     if not snapshot.is_complete("PodDisruptionBudget"):
         message = "whether a drain hangs is not known without the list of PodDisruptionBudgets"
         findings.append(_unknown(("Node", "", options.drain[0]), message))
@@ -65,6 +68,16 @@ def with_drains(result: GateResult, request: Request, today: date) -> GateResult
     largest = largest_safe_batch(scheduler, single, returns=returns, owners=owners)
     summary = DrainSummary(list(options.drain), sum(each.evicted for each in drains), *largest, drains)
     return result._replace(drain=summary).with_findings(apply_policy(request.policy, own, today).findings)
+
+
+def _autoscaler_findings(scheduler: Scheduler, owners: Owners, nodes: Sequence[str]) -> Iterator[Finding]:
+    for maximum, count in lowered_maxima(scheduler, owners, scheduler.cluster.with_names(nodes)):
+        message = (
+            f"after the removal of {listed(nodes)}, only {count} of its maximum of {maximum.replicas} replicas would "
+            "get a node; today all do"
+        )
+        fix = f"keep more nodes, or lower maxReplicas to {count}"
+        yield Finding.from_certainty("drain-pod-waits", FRAGILE, _subject(maximum.autoscaler), message, fix)
 
 
 def drain_findings(drain: Drain, returns: bool) -> Iterator[Finding]:

@@ -49,6 +49,8 @@ def _needed(result: GateResult, request: Request) -> Iterator[str]:
         yield from (*_CONTROLLERS, *_VOLUMES)
     if request.options.drain or request.options.asks_for_capacity:
         yield "PodDisruptionBudget"
+    if request.options.drain_remove or request.options.asks_for_capacity:
+        yield "HorizontalPodAutoscaler"
 
 
 def _for_pods(template: PodTemplateRef) -> Iterator[str]:

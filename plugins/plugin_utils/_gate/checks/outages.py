@@ -34,6 +34,7 @@ class Services:
         self._cluster, self._absent = cluster, set(map(str, absent))
         pods = [pod for pod, _number in cluster.pods if not pod.terminating]
         self._serving = {str(pod): owners.workload(pod) for pod in pods if pod.ready and pod not in absent}
+        self._stateful = {owners.workload(pod) for pod in pods if pod.pod_info.claim_names}
         self._ready = Counter(self._serving.values())
         self._replicas = Counter(
             own.controller.workload
@@ -54,9 +55,13 @@ class Services:
             key for key, count in lost.items() if count == self._ready[key] > 1 and key[0] not in ("DaemonSet", "Job")
         }
         outages = [self._outage(key, by_workload[key], key in whole) for key in {*by_workload, *whole}]
-        return sorted(
-            outages, key=lambda outage: (-outage.harm, outage.reason is not Reason.WEBHOOK, outage.workload[1:])
-        )
+        return sorted(outages, key=self._rank)
+
+    def _rank(self, outage: Outage) -> tuple[int, bool, bool, float, Sequence[str]]:
+        """Other workloads depend on a webhook, and on a workload with data."""
+        has_data = outage.workload[0] == "StatefulSet" or outage.workload in self._stateful
+        share = outage.kept / max(outage.replicas, 1)
+        return -outage.harm, outage.reason is not Reason.WEBHOOK, not has_data, share, outage.workload[1:]
 
     def _outage(self, workload: WorkloadKey, fates: Sequence[PodFate], goes_at_once: bool) -> Outage:
         kind, name = workload[0], "/".join(workload[1:])
@@ -64,31 +69,40 @@ class Services:
         missing = {str(pod) for pod in fates if pod.reason in _CAUSES}
         replicas, kept = self._replicas[workload], self._ready[workload] - len(missing & self._serving.keys())
 
-        def outage(harm: Harm, reason: Reason, sentence: str) -> Outage:
-            return Outage(workload, harm, reason, replicas, kept, sentence)
+        def outage(harm: Harm, reason: Reason, one: str, several: str, label: str = name) -> Outage:
+            return Outage(workload, harm, reason, replicas, kept, one.format(name), several, label)
 
         if Reason.JOB_FAILS in reasons:
-            return outage(Harm.DOWN, Reason.JOB_FAILS, f"the Job {name} fails")._replace(kept=0)
+            return outage(Harm.DOWN, Reason.JOB_FAILS, "the Job {} fails", "the Jobs {} fail")._replace(kept=0)
         if Reason.NO_CONTROLLER in reasons:
-            return outage(Harm.DOWN, Reason.NO_CONTROLLER, f"{name} is lost")
+            return outage(Harm.DOWN, Reason.NO_CONTROLLER, "{} is lost", "{} are lost")
         data = Reason.DATA_STAYS in reasons
+        its, their = (", and loses its data", ", and lose their data") if data else ("", "")
         if reason := next((reason for reason in _CAUSES if reason in reasons), None):
-            cause = _CAUSES[reason] + (", and loses its data" if data and reason is Reason.NODE_DELETION else "")
+            cause, causes = _CAUSES[reason], _CAUSES[reason]
+            if reason is Reason.NODE_DELETION:
+                cause, causes = cause + its, causes + their
             if kind == "Job":
-                return outage(Harm.DEGRADED, reason, f"the Job {name} waits{cause}")
+                return outage(Harm.DEGRADED, reason, "the Job {} waits" + cause, "the Jobs {} wait" + causes)
             if kept:
-                first = "is down for minutes, and then " if goes_at_once else ""
-                harm = Harm.WITHOUT_DATA if data else Harm.DEGRADED
-                return outage(harm, reason, f"{name} {first}keeps {kept} of {replicas}{cause}")
+                first = "down for minutes, and then"
+                one, several = (f"is {first} keeps", f"are {first} keep") if goes_at_once else ("keeps", "keep")
+                harm, count = Harm.WITHOUT_DATA if data else Harm.DEGRADED, f"{kept} of {replicas}"
+                several = f"{{}} {several} only some replicas{causes}"
+                return outage(harm, reason, f"{{}} {one} {count}{cause}", several, f"{name} ({count})")
             # One replica that waits only for the deletion brings the service back.
             if Reason.NODE_DELETION in reasons:
-                until = UNTIL_DELETION + (", and loses its data" if data else "")
-                return outage(Harm.DOWN_UNTIL_DELETION, Reason.NODE_DELETION, f"{name} is down {until}")
-            return outage(Harm.DOWN, reason, f"{name} stays down{cause}")
+                one, several = f"{{}} is down {UNTIL_DELETION}{its}", f"{{}} are down {UNTIL_DELETION}{their}"
+                return outage(Harm.DOWN_UNTIL_DELETION, Reason.NODE_DELETION, one, several)
+            return outage(Harm.DOWN, reason, "{} stays down" + cause, "{} stay down" + causes)
         if data:
-            return outage(Harm.WITHOUT_DATA, Reason.DATA_STAYS, f"{name} starts without its data")
+            one, several = "{} starts without its data", "{} start without their data"
+            return outage(Harm.WITHOUT_DATA, Reason.DATA_STAYS, one, several)
         if goes_at_once:
-            return outage(Harm.INTERRUPTED, Reason.SUCCESSOR, f"{name} loses all its replicas for minutes")
+            one, several = "{} loses all its replicas for minutes", "{} lose all their replicas for minutes"
+            return outage(Harm.INTERRUPTED, Reason.SUCCESSOR, one, several)
         if Reason.UNKNOWN in reasons:
-            return outage(Harm.DOUBT, Reason.UNKNOWN, f"{name} may get no node")
-        return outage(Harm.DOUBT, Reason.DATA_MAY_STAY, f"{name} may keep data in a hostPath")
+            return outage(Harm.DOUBT, Reason.UNKNOWN, "{} may get no node", "{} may get no node")
+        return outage(
+            Harm.DOUBT, Reason.DATA_MAY_STAY, "{} may keep data in a hostPath", "{} may keep data in a hostPath"
+        )

@@ -28,6 +28,7 @@ from ..reports import FORMATS, text
 from ..request.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..run import Detail, run_gate
 from .arguments import VERBS, build_parser
+from .progress import progress_line
 
 if TYPE_CHECKING:
     from ..apply.apply import Send
@@ -65,7 +66,9 @@ def run(argv: Sequence[str]) -> int:
         problems: list[Problem] = []
         options = _options(flags, problems)
         names = {**_FLAGS, "fetch": _fetch_command(flags)}
-        outcome = run_gate(options, _dry_run(flags), problems=problems, detail=_detail(flags), flags=names)
+        with progress_line(sys.stderr) as show:
+            options = options._replace(schedule=options.schedule._replace(progress=show))
+            outcome = run_gate(options, _dry_run(flags), problems=problems, detail=_detail(flags), flags=names)
         _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except Exception as error:  # Python would end with the exit code of a rejected release.
@@ -150,6 +153,7 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
     options = GateOptions.from_params(params)._replace(
         infers_namespace=flags.namespace is None,
         listed_directories=[path for path in paths if os.path.isdir(path) and path not in src],
+        is_thorough=flags.verbose,
         trusts_repository=flags.trust_repository,
         processes=min(usable_cores(), MAX_PROCESSES),
     )

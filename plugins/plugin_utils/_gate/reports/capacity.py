@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ....module_utils._base.text import plural
-from ....module_utils._kube.results.capacity import MAX_SENTENCES, NOT_CHECKED, Capacity, Harm, NodeCapacity, Outage
+from ....module_utils._kube.results.capacity import NOT_CHECKED, Capacity, Harm, NodeCapacity, loss_text
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, YES
 from ....module_utils._kube.scheduling.plans.obstacles import listed
 from ....module_utils._kube.scheduling.plans.removals import TIGHT, one_or_count
@@ -30,14 +30,12 @@ def headings(capacity: Capacity) -> list[str]:
     """Return the headings of the two answers."""
     subject = "it" if capacity.unit == "node" else f"its {capacity.unit}"
     more = f" with {capacity.survive - 1} more" if capacity.survive > 1 else ""
-    return [f"if {subject} fails{more}", "can it go?"]
+    return [f"if {subject} fails{more}", "removable?"]
 
 
 def answers(node: NodeCapacity, names_all: bool = False) -> list[tuple[str, str]]:
     """Return the text and the style of the two answers. A node that has to stay is no fault."""
-    loss = node.if_it_fails
-    if names_all and node.services[MAX_SENTENCES:]:
-        loss = "; ".join([loss.rpartition("; ")[0], *(outage.sentence for outage in node.services[MAX_SENTENCES:])])
+    loss = loss_text(node.remarks, node.services, None) if names_all else node.if_it_fails
     removal = f"{node.can_go}: {node.reason}" if node.reason else node.can_go
     removal = node.reason if node.reason.startswith(TIGHT) else removal
     style = {YES: "good", NO: "", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.can_go]
@@ -67,40 +65,50 @@ def in_order(capacity: Capacity) -> list[NodeCapacity]:
     """Return the nodes by name. If they do not fit on a screen, the worst come first, and then the fullest."""
     if len(capacity.nodes) <= MAX_ROWS:
         return list(capacity.nodes)
+    return sorted(
+        capacity.nodes, key=lambda node: (_danger(node), max(node.cpu_percent, node.memory_percent)), reverse=True
+    )
 
-    def rank(node: NodeCapacity) -> tuple[int, ...]:
-        fullness = max(node.cpu_percent, node.memory_percent)
-        return _style(node) == "error", node.harm, len(node.stranded), node.survives != YES, node.tight, fullness
 
-    return sorted(capacity.nodes, key=rank, reverse=True)
+def worst_first(capacity: Capacity) -> list[NodeCapacity]:
+    """Return the endangered nodes, and then the others by name."""
+    return sorted(capacity.nodes, key=_danger, reverse=True)
+
+
+def _danger(node: NodeCapacity) -> tuple[int, ...]:
+    """The worst harm counts first, and then the number of workloads that suffer it."""
+    count = sum(outage.harm == node.harm for outage in node.services)
+    return _style(node) == "error", node.harm, count, len(node.stranded), node.survives != YES, node.tight
 
 
 def verdict(capacity: Capacity) -> str:
-    """Return what follows "the cluster", such as `survives the loss of any node`, and what that leaves down."""
-    worst = {outage.workload: outage for outage in sorted(_outages(capacity), key=lambda outage: outage.harm)}
+    """Return what follows "the cluster", such as `survives the loss of any node`, and what the worst loss does."""
+    harmful = [node for node in worst_first(capacity) if _effects(node)]
+    if not harmful:
+        return _room(capacity)
+    worst, others = harmful[0], f" with {capacity.survive - 1} more" if capacity.survive > 1 else ""
+    name = worst.name if capacity.unit == "node" else f"{capacity.unit} {worst.domain}"
+    case = "at worst, " if any(node.domain != worst.domain for node in harmful) else ""
+    link = ", but " if capacity.survives else "; " if case else ": "
+    return f"{_room(capacity)}{link}{case}if {name} fails{others}, {', and '.join(_effects(worst))}"
+
+
+def _effects(node: NodeCapacity) -> list[str]:
+    """Return a clause for each grave effect of one loss."""
     by_effect: dict[str, list[str]] = {effect: [] for effect in (*_EFFECTS.values(), "fail")}
-    for (_kind, namespace, name), outage in worst.items():
+    for outage in node.services:
         if effect := "fail" if outage.reason is Reason.JOB_FAILS else _EFFECTS.get(outage.harm):
-            by_effect[effect].append(f"{namespace}/{name}")
-    clauses = [
+            by_effect[effect].append("/".join(outage.workload[1:]))
+    return [
         f"{plural(len(names), 'Job' if effect == 'fail' else 'service') if names[1:] else names[0]} would {effect}"
         for effect, names in by_effect.items()
         if names
     ]
-    if capacity.survives and any(node.tight for node in capacity.nodes):
-        clauses.append("the room is tight")
-    if not clauses:
-        return _room(capacity)
-    return _room(capacity) + (", but " if capacity.survives else ": ") + ", and ".join(clauses)
 
 
 def is_harmless(capacity: Capacity) -> bool:
     """Return whether the verdict is good news without a but."""
     return capacity.survives and verdict(capacity) == _room(capacity)
-
-
-def _outages(capacity: Capacity) -> Iterator[Outage]:
-    return (outage for node in capacity.nodes for outage in node.services)
 
 
 def _room(capacity: Capacity) -> str:
@@ -111,11 +119,17 @@ def _room(capacity: Capacity) -> str:
     if capacity.stranded:
         return f"has no node for {one_or_count(capacity.stranded)}"
     needed = {node.domain for node in capacity.nodes if node.survives == NO}
+    if needed and all(_is_only_tight(node) for node in capacity.nodes if node.survives == NO):
+        return f"may not survive the loss of {'a ' if count == 1 else ''}{loss}, because its capacity is tight"
     if not needed:
         return f"is not known to survive the loss of any {loss}"
     if count > 1:
         return f"does not survive every loss of {loss}"
     return f"depends on {len(needed)} of its {plural(len({node.domain for node in capacity.nodes} - {''}), unit)}"
+
+
+def _is_only_tight(node: NodeCapacity) -> bool:
+    return node.tight and node.harm < Harm.DOWN
 
 
 def _kind_name(kind: Usage) -> str:
@@ -154,10 +168,10 @@ def summary(capacity: Capacity, names_all: bool = False) -> Iterator[str]:
     count, too = len(capacity.removable), ", too" if capacity.removed else ""
     if count:
         together = " together" if count > 1 else ""
-        yield f"{listed(capacity.removable, MAX_NAMED)} can go{together}{too}. To check that:"
+        yield f"{listed(capacity.removable, MAX_NAMED)} can be removed{together}{too}. To check that:"
     else:
         is_certain = all(node.can_go == NO for node in capacity.nodes)
-        yield f"No {'other ' if too else ''}node {'can go' if is_certain else 'is known to be spare'}."
+        yield f"No {'other ' if too else ''}node {'can be removed' if is_certain else 'is known to be removable'}."
 
 
 def page_entry(capacity: Capacity) -> dict[str, Any]:
@@ -167,10 +181,11 @@ def page_entry(capacity: Capacity) -> dict[str, Any]:
             **node._asdict(),
             "stranded": len(node.stranded),
             "services": [],
+            "remarks": [],
             "devices": _meters(node.devices),
             "answers": answers(node, names_all=True),
         }
-        for node in in_order(capacity)
+        for node in worst_first(capacity)
     ]
     return {
         **capacity._asdict(),

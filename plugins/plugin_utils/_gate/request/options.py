@@ -119,6 +119,7 @@ class GateOptions(NamedTuple):
     infers_namespace: bool = False  # The user has named none, so the output of Helm may show it.
     listed_directories: Sequence[str] = ()  # Without -R, kubectl-gate puts their own files into `src`.
     trusts_repository: bool = False  # Only kubectl-gate has this flag.
+    is_thorough: bool = False  # With `kubectl-gate -v`, every node of a capacity table is checked for removal.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
 
     @property

@@ -63,6 +63,7 @@ class Cluster(NodeIndex):
         self._ports: dict[tuple[str, int], dict[str, dict[int, int]]] = {}  # pods by port, address and node
         self._counts: dict[object, DomainCounts] = {}
         self._matchers: dict[Label, list[tuple[DomainCounts, PodMatcher]]] = {}  # by their `index_labels`
+        self._labels_of: dict[DomainCounts, Sequence[Label]] = {}
         self._journal: Optional[list[tuple[Pod, int, int]]] = None
         for pod in pods:
             if pod.node_name in self.number:
@@ -108,6 +109,7 @@ class Cluster(NodeIndex):
         claims, volumes, shares = dict(self.storage.claims), dict(self.storage.volumes), self.quotas.mark()
         lost &= ~self.lost
         self.lost |= lost
+        known = len(self._counts)
         try:
             yield
         finally:
@@ -115,12 +117,21 @@ class Cluster(NodeIndex):
             if len(journal) > MAX_INCREMENTAL_UNDOS:
                 for index in (self._free, self._non_zero_requested, self._node_groups, self._counts, self._matchers):
                     index.clear()
+            self._drop_counts_without(lost, known)
             for pod, number, delta in reversed(journal):
                 (self.remove if delta > 0 else self.place)(pod, number)
             self._journal = outer
             self.quotas.undo(shares)
             self.lost, self.deleted = self.lost & ~lost, deleted_before
             self.storage.claims, self.storage.volumes = claims, volumes
+
+    def _drop_counts_without(self, lost: NodeSet, known: int) -> None:
+        """Drop the new spread counts that leave out lost nodes. Hardly any later query needs them."""
+        for key, counts in list(self._counts.items())[known:] if lost else ():
+            if isinstance(counts, SpreadCounts) and not counts.eligible & lost:
+                del self._counts[key]
+                for label in self._labels_of.pop(counts):
+                    self._matchers[label] = [entry for entry in self._matchers[label] if entry[0] is not counts]
 
     def _update(self, pod: Pod, number: int, delta: int) -> None:
         if self._journal is not None:
@@ -268,6 +279,6 @@ class Cluster(NodeIndex):
         for pod, number in self.pods.with_labels(matcher.index_labels):
             if matcher.matches(pod):
                 counts.add(number, 1)
-        self._counts[key] = counts
+        self._counts[key], self._labels_of[counts] = counts, matcher.index_labels
         for label in matcher.index_labels:
             self._matchers.setdefault(label, []).append((counts, matcher))

@@ -1,136 +1,231 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the nodes whose pods are certain to get other ones, in any order, so that their loss needs no simulation.
+"""Prove that the pods of absent nodes get other nodes in any order, so that their loss needs no simulation.
 
-Most rules concern one node, and there a displaced pod can spoil only the node that it gets. So it is enough that a pod
-fits on more nodes than the other displaced pods can spoil.
+A pod stays Pending only if the other displaced pods fill every node that it may use. The bound adds up what these
+nodes have free, and compares that with all that the other pods request. It holds whichever nodes the scheduler picks,
+and also if the nodes go one after the other.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
-from typing import NamedTuple
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import cached_property
+from typing import NamedTuple, Optional
 
-from ...api.objects import HOSTNAME
-from ..cluster.node_set import NodeSet, node_count, union
-from ..cluster.pod import PodInfo
-from ..cluster.volume_binder import reachable_nodes
-from ..filtering import find_feasible_nodes
-from ..framework import CycleState
-from ..plugins import pod_topology_spread
-from ..results.scheduler import UNKNOWN_PROFILE, Scheduler
-from ..results.startup import check_startup
+from ...api.workloads import WorkloadKey
+from ..cluster.cache import Cluster
+from ..cluster.node_set import NodeSet, node_count, node_numbers
+from ..cluster.pod import Pod, PodInfo
+from ..results.scheduler import Scheduler
 from ..simulation.successors import WITH_SUCCESSOR, Owners, Reason
-from .obstacles import related_pods
+from ..simulation.survival import ANY_RISK, Risk
+from .choices import Absence, Choices, reach
 
-_SHARES = (2, 8)  # A node is roomy if it can also take such a fraction of all displaced pods.
+_UNIT = 1 << 80  # Shares are integers, so that no rounding decides.
 
 
-class _Options(NamedTuple):
-    """A pod gets a node if one node of each group stays usable. `rivals` may exclude it by other means than room."""
+class _Displaced(NamedTuple):
+    """A pod whose controller would replace it."""
 
-    groups: Sequence[NodeSet] = (0,)
-    rivals: float = float("inf")
-    reach: NodeSet = -1  # all nodes that it could ever get
+    pod: Pod
+    workload: WorkloadKey
+    successor: PodInfo
+    reach: NodeSet
+    is_created: bool  # Nothing keeps the controller from creating the successor, apart from the retries of a Job.
+
+
+class _Scale:
+    """Expresses pods and nodes in one number: a pod by its largest share of a resource, a node by its smallest."""
+
+    def __init__(self, cluster: Cluster, resources: Iterable[str]) -> None:
+        slots = [max(amount, 0) for amount in cluster.free_slots.amounts]
+        free = {name: [max(amount, 0) for amount in cluster.free(name).amounts] for name in resources}
+        self._slot = _UNIT // (sum(slots) + 1)
+        self._units = {name: _UNIT // (sum(amounts) + 1) for name, amounts in free.items()}
+        shares = ([amount * self._units[name] for amount in amounts] for name, amounts in free.items())
+        rooms = map(min, zip([amount * self._slot for amount in slots], *shares))
+        self.rooms = sorted(((room, 1 << number) for number, room in enumerate(rooms)), reverse=True)
+        self._weights: dict[PodInfo, int] = {}
+
+    def weight(self, pod_info: PodInfo) -> int:
+        if pod_info not in self._weights:
+            shares = (pod_info.requests.get(name, 0) * unit for name, unit in self._units.items())
+            self._weights[pod_info] = max([self._slot, *shares])
+        return self._weights[pod_info]
 
 
 class Headroom:
-    """The choices of all pods of a cluster, which must be unchanged at each call."""
+    """The bound for one state of a cluster. It reads the cluster on demand, so each call needs that state.
 
-    def __init__(self, scheduler: Scheduler, owners: Owners) -> None:
-        self._cluster = scheduler.cluster
-        self._homes: dict[PodInfo, NodeSet] = {}
-        self._doubtful: NodeSet = 0  # A successor may not be created.
-        self._webhooks = owners.webhooks.nodes()
-        sizes = Counter(owners.workload(pod) for pod, _number in self._cluster.pods)
-        for pod, number in self._cluster.pods:
-            reason = owners.fate(pod, is_lost=True, failures=sizes[owners.workload(pod)]).reason
-            if reason in (*WITH_SUCCESSOR, Reason.JOB_FAILS):
-                successor = owners.successor(pod).pod
-                self._homes[successor.pod_info] = self._homes.get(successor.pod_info, 0) | 1 << number
-            if reason in (Reason.JOB_FAILS, Reason.REJECTED) or (reason in WITH_SUCCESSOR and owners.hold(successor)):
-                self._doubtful |= 1 << number
-        self._options = {pod_info: _options(scheduler, pod_info) for pod_info in self._homes}
-        self._most_pods = max(map(len, self._cluster.pods.by_node))
-        self._most_requested: dict[str, int] = {}
-        for resource in {resource for pod_info in self._homes for resource in pod_info.requests}:
-            amounts = zip(self._cluster.allocatable(resource).amounts, self._cluster.free(resource).amounts)
-            self._most_requested[resource] = max(allocatable - free for allocatable, free in amounts)
-        self._tight: dict[int, NodeSet] = {}
-        self._pinned = {
-            pod_info: homes
-            for pod_info, homes in self._homes.items()
-            if node_count(homes) == 1 and not self._options[pod_info].reach & ~homes
-        }
+    It reuses what still holds of an `earlier` bound, which has seen the cluster before a removal.
+    """
 
-    def safe_nodes(self, absent: int) -> NodeSet:
-        """Return the nodes whose pods all get other ones while any `absent` nodes are away."""
-        return ~(self.tight_nodes(absent) | self._doubtful | union(self._pinned.values()))
+    def __init__(self, scheduler: Scheduler, owners: Owners, earlier: Optional[Headroom] = None) -> None:
+        self.effort = 0  # the number of pods that it has bounded
+        self._scheduler, self._cluster, self._owners = scheduler, scheduler.cluster, owners
+        self._reach: dict[PodInfo, NodeSet] = earlier._reach if earlier else {}  # Fewer nodes never extend it.
+        self._earlier = earlier
+        self._by_node: dict[int, list[_Displaced]] = {}
+        self._irregular: NodeSet = 0  # A successor has other labels or anti-affinity terms than its predecessor.
+        self._choices: dict[PodInfo, Choices] = {}
+        self._scales: dict[frozenset[str], _Scale] = {}
+        self._loads: dict[tuple[_Scale, NodeSet], dict[NodeSet, tuple[int, int]]] = {}
+        self._heaviest: dict[_Scale, tuple[int, int]] = {}
+        self._unproven: dict[Absence, list[_Displaced]] = {}
 
-    def tight_nodes(self, absent: int) -> NodeSet:
-        """Return the nodes with a webhook, or with a pod that may find no other one while any `absent` nodes are away.
+    def risk(self, lost: NodeSet, workloads: Optional[Collection[WorkloadKey]] = None) -> Risk:
+        """Return what the loss of these nodes can do. If only some `workloads` are in doubt, it checks only these."""
+        pods = [each for each in self._displaced(lost) if workloads is None or each.workload in workloads]
+        risk = self._risk(lost, pods)
+        return risk._replace(may_wait=risk.may_wait or any(self._choices_of(each.successor).may_wait for each in pods))
 
-        A pod that can never leave its node does not count: the other nodes make no difference to it.
-        """
-        if absent not in self._tight:
-            self._tight[absent] = self._webhooks
-            for pod_info, homes in self._homes.items():
-                groups = self._options[pod_info].groups
-                if not (pod_info in self._pinned or all(self._lasts(pod_info, group, absent) for group in groups)):
-                    self._tight[absent] |= homes
-        return self._tight[absent]
+    def risk_after_removal(self, removed: NodeSet, lost: NodeSet) -> Risk:
+        """Return what a removal and a later loss can do. Most pods are proven once, for any other such nodes."""
+        pods = [*self._unproven_beside(removed, node_count(lost)), *self._unproven_beside(lost, node_count(removed))]
+        return self._risk(removed | lost, pods)
 
-    def _lasts(self, pod_info: PodInfo, group: NodeSet, absent: int) -> bool:
-        """To spoil a roomy node, pods need more than its share of a resource, so fewer than `shares` lack each one."""
-        cluster, displaced = self._cluster, absent * self._most_pods
-        if node_count(group) > absent + displaced:
+    def fits(self, pod_info: PodInfo, count: int, removed: NodeSet = 0) -> bool:
+        """Return whether more replicas are certain to get a node after a removal."""
+        self._displaced(removed)
+        return not removed & self._irregular and self._gets_node(pod_info, Absence(removed, added=count))
+
+    def _risk(self, absent: NodeSet, pods: Iterable[_Displaced]) -> Risk:
+        if absent & (self._webhooks | self._irregular):
+            return ANY_RISK
+        absence = Absence(absent)
+        doubtful = [each for each in pods if not self._returns(each, absence)]
+        if not doubtful:
+            return Risk({}, ())
+        movable = [each for each in doubtful if each.reach & ~absent]
+        if any(each.successor.priority > self._cluster.lowest_priority for each in movable):
+            return ANY_RISK  # It may preempt any pod.
+        counts = Counter(each.workload for each in self._displaced(absent))
+        return Risk({each.workload: counts[each.workload] for each in doubtful}, {each.workload for each in movable})
+
+    def _unproven_beside(self, nodes: NodeSet, more: int) -> list[_Displaced]:
+        absence = Absence(nodes, more)
+        if absence not in self._unproven:
+            self._unproven[absence] = [each for each in self._displaced(nodes) if not self._returns(each, absence)]
+        return self._unproven[absence]
+
+    def _returns(self, displaced: _Displaced, absence: Absence) -> bool:
+        if displaced.workload[0] == "Job":  # A pod can be displaced twice, and each time costs a retry.
+            nodes = self._cluster.all_nodes if absence.more else absence.nodes
+            failures = 2 * self._job_pods(displaced.workload, nodes)
+            if self._owners.fate(displaced.pod, True, failures).reason not in WITH_SUCCESSOR:
+                return False
+        return displaced.is_created and self._gets_node(displaced.successor, absence)
+
+    def _job_pods(self, job: WorkloadKey, nodes: NodeSet) -> int:
+        if nodes == self._cluster.all_nodes:
+            return self._sizes[job]
+        return sum(each.workload == job for each in self._displaced(nodes))
+
+    @cached_property
+    def _webhooks(self) -> NodeSet:
+        return self._owners.webhooks.nodes()
+
+    @cached_property
+    def _quota_risks(self) -> set[str]:
+        return self._earlier._quota_risks if self._earlier else self._owners.quota_risks()
+
+    @cached_property
+    def _sizes(self) -> Mapping[WorkloadKey, int]:
+        return Counter(each.workload for each in self._displaced(self._cluster.all_nodes))
+
+    def _gets_node(self, pod_info: PodInfo, absence: Absence) -> bool:
+        self.effort += 1
+        scale = self._scale(pod_info)
+        weight, own_reach = scale.weight(pod_info), self._reach_of(pod_info)
+        count, load = absence.added, absence.added * weight
+        for nodes, (their_count, their_load) in self._load(scale, absence.nodes).items():
+            if nodes & own_reach & ~absence.nodes:
+                count, load = count + their_count, load + their_load
+        if absence.more:
+            most_pods, most_load = self._most(scale)
+            count, load = count + absence.more * most_pods, load + absence.more * most_load
+        return any(
+            all(
+                node_count(group) >= absence.more + count or _lasts(scale, group, absence.more + rivals, weight, load)
+                for group in groups
+            )
+            for groups, rivals in self._choices_of(pod_info).offers(absence)
+            if all(groups)
+        )
+
+    def _load(self, scale: _Scale, nodes: NodeSet) -> dict[NodeSet, tuple[int, int]]:
+        """Return the number and the weight of the pods of some nodes, by the nodes that these pods could get."""
+        if (scale, nodes) not in self._loads:
+            loads = self._loads[scale, nodes] = {}
+            for each in self._displaced(nodes):
+                count, load = loads.get(each.reach, (0, 0))
+                loads[each.reach] = count + 1, load + scale.weight(each.successor)
+        return self._loads[scale, nodes]
+
+    def _most(self, scale: _Scale) -> tuple[int, int]:
+        """Return the largest number of pods on one node, and the largest weight."""
+        if scale not in self._heaviest:
+            nodes = [self._displaced(1 << number) for number in range(len(self._cluster.nodes))]
+            weights = (sum(scale.weight(each.successor) for each in pods) for pods in nodes)
+            self._heaviest[scale] = max(map(len, nodes)), max(weights)
+        return self._heaviest[scale]
+
+    def _displaced(self, nodes: NodeSet) -> list[_Displaced]:
+        pods = []
+        for number in node_numbers(nodes):
+            if number not in self._by_node:
+                self._by_node[number] = list(self._read_node(number))
+            pods += self._by_node[number]
+        return pods
+
+    def _read_node(self, number: int) -> Iterator[_Displaced]:
+        owners = self._owners
+        for pod in self._cluster.pods.by_node[number]:
+            reason = owners.fate(pod, is_lost=True).reason
+            if reason not in (*WITH_SUCCESSOR, Reason.JOB_FAILS, Reason.REJECTED):
+                continue
+            successor = owners.successor(pod).pod
+            old, new = pod.pod_info, successor.pod_info
+            if (old.labels, old.anti_affinity, old.ports) != (new.labels, new.anti_affinity, new.ports):
+                self._irregular |= 1 << number
+            is_created = reason in WITH_SUCCESSOR and not (owners.hold(successor) or pod.namespace in self._quota_risks)
+            yield _Displaced(pod, owners.workload(pod), new, self._reach_of(new), is_created)
+
+    def _reach_of(self, pod_info: PodInfo) -> NodeSet:
+        if pod_info not in self._reach:
+            self._reach[pod_info] = reach(self._scheduler.new_cycle(pod_info))
+        return self._reach[pod_info]
+
+    def _choices_of(self, pod_info: PodInfo) -> Choices:
+        if pod_info not in self._choices:
+            self._choices[pod_info] = Choices(self._scheduler, pod_info)
+        return self._choices[pod_info]
+
+    def _scale(self, pod_info: PodInfo) -> _Scale:
+        resources = frozenset(pod_info.requests)
+        if resources not in self._scales:
+            self._scales[resources] = _Scale(self._cluster, resources)
+        return self._scales[resources]
+
+
+def _lasts(scale: _Scale, group: NodeSet, closed: int, weight: int, load: int) -> bool:
+    """Return whether a pod finds a node of the group, even without the `closed` emptiest ones.
+
+    `load` includes its own `weight`. To keep it off a node, other pods need more than the node has free beside it.
+    """
+    left = load - weight
+    for room, node in scale.rooms:
+        if not group & node:
+            continue
+        if closed:
+            closed -= 1
+            continue
+        if room < weight:
+            return False
+        left -= room - weight
+        if left <= 0:
             return True
-        for shares in (each * absent for each in _SHARES):
-            roomy = group & ~cluster.free_slots.below(1 + -(-displaced // shares))
-            for resource, amount in pod_info.requests.items():
-                roomy &= ~cluster.free(resource).below(amount + -(-absent * self._most_requested[resource] // shares))
-            if node_count(roomy) > absent + shares * (len(pod_info.requests) + 1) + self._options[pod_info].rivals:
-                return True
-        return False
-
-
-def _options(scheduler: Scheduler, pod_info: PodInfo) -> _Options:
-    """A hard spread always allows a node without such pods, and the emptiest zone, whichever that is by then."""
-    cluster, cycle = scheduler.cluster, scheduler.new_cycle(pod_info)
-    terms = [
-        *pod_info.anti_affinity,
-        *(entry.term for entry, _counts in cluster.anti_affinity_terms.selecting(pod_info)),
-    ]
-    if pod_info.affinity or pod_info.resource_claims or any(term.topology_key != HOSTNAME for term in terms):
-        return _Options()
-    if cycle.profile is UNKNOWN_PROFILE or scheduler.waiting_reason(cycle):
-        return _Options()
-    profile = cycle.profile._replace(
-        disabled_filters=cycle.profile.disabled_filters | {pod_topology_spread.FILTER.name}
-    )
-    unspread = CycleState(pod_info, cluster, profile)
-    fit = check_startup(unspread, find_feasible_nodes(unspread))
-    nodes = fit.feasible & ~cluster.lost
-    domains: list[NodeSet] = []
-    for rule, counts, _skewed in pod_topology_spread.skews(cycle):
-        nodes &= counts.eligible
-        if rule.topology_key == HOSTNAME:
-            nodes &= ~counts.above(0)
-        elif domains or rule.min_domains > counts.domain_count:
-            return _Options()
-        else:
-            domains = [members for members in cluster.domains(rule.topology_key).values() if members & counts.eligible]
-    options = _Options([nodes & members for members in domains] or [nodes])
-    if pod_info.claim_names:  # Their number on a node may be limited.
-        return options._replace(reach=_reach(cycle))
-    return options if pod_info.ports else options._replace(rivals=len(related_pods(cycle)))
-
-
-def _reach(cycle: CycleState) -> NodeSet:
-    cluster, nodes = cycle.cluster, cycle.selected_nodes
-    for claim in cluster.storage.claims_of(cycle.pod_info):
-        if volume := cluster.storage.volumes.get(claim.volume):
-            nodes &= reachable_nodes(cluster, volume)
-    return nodes
+    return False

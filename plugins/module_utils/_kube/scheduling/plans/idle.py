@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from itertools import islice
 
 from ...api.objects import mapping
-from ...api.workloads import WorkloadKey, pod_templates
+from ...api.workloads import PodTemplateRef, WorkloadKey, pod_templates
 from ..cluster.node_set import NodeSet, node_count
 from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document
@@ -27,6 +27,10 @@ class IdleWorkloads:
         self._scheduler = scheduler
         pods = ((key, pod_info, self._choices(pod_info)) for key, pod_info in _next_pods(scheduler))
         self._pods = [(key, pod_info, count) for key, pod_info, count in pods if count]
+
+    def in_doubt(self, changed_nodes: int) -> bool:
+        """Return whether one may lose its last node, if at most so many nodes are gone or have got more pods."""
+        return any(count <= changed_nodes for _key, _pod_info, count in self._pods)
 
     def without_node(self, changed_nodes: int) -> list[WorkloadKey]:
         """Return those that have none now. At most so many nodes are gone, or have got more pods."""
@@ -49,14 +53,19 @@ def idle_without_node(scheduler: Scheduler, owners: Owners, nodes: NodeSet) -> l
 def _next_pods(scheduler: Scheduler) -> Iterator[tuple[WorkloadKey, PodInfo]]:
     for kind in ("CronJob", "Deployment", "StatefulSet"):
         for document in filter(_is_idle, scheduler.cluster.snapshot.of(kind)):
-            for template in pod_templates({**document, "apiVersion": ""}):
-                try:
-                    (first,) = islice(scheduler.replicas(template), 1)
-                    pod_info = first.pod.pod_info
-                    _names = "".join(pod_info.requests)
-                except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
-                    continue  # The API server has stored no such template.
-                yield template.key, pod_info
+            yield from ((template.key, pod_info) for template, pod_info in stored_templates(scheduler, document))
+
+
+def stored_templates(scheduler: Scheduler, document: Document) -> Iterator[tuple[PodTemplateRef, PodInfo]]:
+    """Yield the pod template of a workload of the snapshot, with the first pod that it creates."""
+    for template in pod_templates({**document, "apiVersion": ""}):
+        try:
+            (first,) = islice(scheduler.replicas(template), 1)
+            pod_info = first.pod.pod_info
+            _names = "".join(pod_info.requests)
+        except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+            continue  # The API server has stored no such template.
+        yield template, pod_info
 
 
 def _is_idle(document: Document) -> bool:

@@ -6,24 +6,26 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from math import inf
 from typing import NamedTuple, Optional
 
 from ...._base.text import plural
 from ...api.workloads import WorkloadKey
 from ..cluster.node_data import claimed_volumes, finished_writers
-from ..cluster.node_set import NodeSet, node_count, node_set
+from ..cluster.node_set import NodeSet, node_count, node_numbers
 from ..results.scheduler import Scheduler
 from ..simulation.drains import Outcome, in_batches, rehearse_drains
 from ..simulation.orders import bad_order, other_orders
 from ..simulation.queue import Queue
 from ..simulation.successors import Owners, PodFate, Reason
-from ..simulation.survival import Survival, settled, simulate_loss, without_nodes
+from ..simulation.survival import Risk, Survival, settled, simulate_loss, without_nodes
+from .autoscaled import AutoscaledWorkloads
 from .headroom import Headroom
 from .idle import IdleWorkloads
 
 TIGHT = "tight: "
+BOUNDS_PER_POD = 20  # So many bounds take as long as the simulation of one pod.
 _DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reason
     (Outcome.UNREACHABLE, None): "it does not respond, so its drain hangs",
     (Outcome.MOVED, Reason.DATA_STAYS): "{pods} would start without the data in a hostPath",
@@ -50,27 +52,38 @@ class Objection(NamedTuple):
     is_certain: bool = True
 
 
+class _OpenLoss(NamedTuple):
+    before: Survival
+    nodes: NodeSet
+    risk: Risk
+
+
 class Removals:
     """Checks removals after that of the `removed` nodes, without which the cluster has the `losses` of `key`."""
 
     def __init__(
         self, scheduler: Scheduler, owners: Owners, losses: Sequence[Survival], key: str, removed: Sequence[str]
     ) -> None:
-        self.effort = 0  # the number of pods that the simulations have moved
         self.limit = inf  # Beyond this effort, a removal that needs more simulations is not known to be safe.
         self._scheduler, self._cluster, self._owners = scheduler, scheduler.cluster, owners
         self._key, self._removed = key, removed
-        self._is_close = False  # In a loss after the last removal, the order of the pods could matter.
+        self._moved = 0  # the number of pods that the simulations have moved
         gone = self._cluster.with_names(removed)
         with settled(scheduler, owners, gone):
             self._headroom = Headroom(scheduler, owners)
             with without_nodes(Queue(scheduler, owners), gone, deleted=True):
                 self._idle = IdleWorkloads(scheduler)
+                self._autoscaled = AutoscaledWorkloads(scheduler, Headroom(scheduler, owners))
         # The largest loss is the most likely to fail, and that ends a check.
         ordered = sorted(losses, key=lambda loss: -loss.displaced)
         self._losses = [(loss, self._cluster.with_names(loss.lost_nodes)) for loss in ordered]
         self._data = {volume.nodes for volume in claimed_volumes(self._cluster) if volume.nodes & ~gone}
         self._written = finished_writers(self._cluster)
+
+    @property
+    def effort(self) -> int:
+        """The work so far, in simulated pods."""
+        return self._moved + self._headroom.effort // BOUNDS_PER_POD
 
     def plain_objection(self, names: Sequence[str]) -> Optional[Objection]:
         """Return an objection that needs no simulation."""
@@ -99,7 +112,7 @@ class Removals:
     def _drain_objection(self, names: Sequence[str]) -> Optional[Objection]:
         batches = in_batches([*self._removed, *names], 1)
         drains = rehearse_drains(self._scheduler, batches, returns=False, owners=self._owners)
-        self.effort += sum(drain.evicted for drain in drains)
+        self._moved += sum(drain.evicted for drain in drains)
         affected = [pod for drain in drains[len(self._removed) :] for pod in drain.affected]
         for (outcome, reason), words in (*_DRAIN_OBJECTIONS.items(), *_DRAIN_DOUBTS.items()):
             found = (pod for pod in affected if pod.outcome is outcome and reason in (None, pod.reason))
@@ -108,57 +121,71 @@ class Removals:
         return None
 
     def _loss_objection(self, names: Sequence[str]) -> Optional[Objection]:
-        """The removal and each later loss must go well in the usual order of the pods, and then in bad ones."""
-        cluster, queue = self._cluster, Queue(self._scheduler, self._owners)
-        gone = cluster.with_names([*self._removed, *names])
+        """The removal and each later loss must go well in the usual order of the pods, and then in bad ones.
+
+        A bound comes first. Only what it leaves open is simulated.
+        """
+        gone, queue = self._cluster.with_names([*self._removed, *names]), Queue(self._scheduler, self._owners)
+        risk = self._headroom.risk(gone)
+        maxima = self._autoscaled.in_doubt(self._headroom if risk.is_none else None, gone)
+        losses = list(self._open_losses(gone))
+        if risk.is_none and not (losses or maxima or self._idle.in_doubt(self._most_changed(gone))):
+            return None
         with without_nodes(queue, gone, deleted=True) as after:
-            self.effort += after.displaced
+            self._moved += after.displaced
             if after.pending:
                 return Objection(f"{one_or_count(set(map(str, after.pending)))} would get no node")
             if idle := self._idle.without_node(node_count(gone) + len(after.results)):
                 return Objection(f"the next pod of {idle[0][1]}/{idle[0][2]} would get no node")
-            orders, self._is_close = list(other_orders(queue, after.results)), False
-            objection = self._later_loss_objection(queue, gone)
-        if objection or not (orders or self._is_close):
+            for maximum in maxima:
+                self._moved += maximum.added
+                if (count := self._autoscaled.fitting(maximum)) < maximum.replicas:
+                    name = "/".join(maximum.autoscaler[1:])
+                    return Objection(
+                        f"the autoscaler {name} could reach only {count} of its {maximum.replicas} replicas"
+                    )
+            orders = list(other_orders(queue, after.results, risk.contested))
+            objection = self._later_loss_objection(losses)
+        if objection or not (orders or losses):
             return objection
         for number, order in enumerate(orders or [bad_order(queue)]):
             queue = Queue(self._scheduler, self._owners, order=order)
             with without_nodes(queue, gone, deleted=True) as after:
-                self.effort += after.displaced
+                self._moved += after.displaced
                 if after.pending:
                     return Objection(f"{TIGHT}{one_or_count(set(map(str, after.pending)))} may get no node")
-                if (
-                    number == 0
-                    and self._is_close
-                    and (objection := self._later_loss_objection(queue, gone, is_usual=False))
-                ):
+                if number == 0 and (objection := self._later_loss_objection(losses, is_usual=False)):
                     return objection
         return None
 
-    def _later_loss_objection(self, removal: Queue, gone: NodeSet, is_usual: bool = True) -> Optional[Objection]:
-        cluster, doubt = self._cluster, None
-        tight = self._headroom.tight_nodes(
-            node_count(gone) + max(len(loss.lost_nodes) for loss, _nodes in self._losses)
-        )
-        if removal.nominations:
-            tight = cluster.all_nodes
-        elif tight & gone:
-            targets = map(cluster.pods.node_of, removal.successors.values())
-            tight |= node_set(number for number in targets if number is not None)
-        if removal.failures:  # These Jobs have fewer retries left.
-            tight |= node_set(number for pod, number in cluster.pods if self._owners.workload(pod) in removal.failures)
+    def _most_changed(self, gone: NodeSet) -> int:
+        """Return the most nodes that are gone or get more pods, if no pod preempts another."""
+        return sum(1 + len(self._cluster.pods.by_node[number]) for number in node_numbers(gone))
+
+    def _open_losses(self, gone: NodeSet) -> Iterator[_OpenLoss]:
+        """Yield the losses that the removal may make worse, wherever it moves its pods."""
         for before, nodes in self._losses:
-            if not (nodes & tight & ~gone and self._still_possible(before, ~gone)):
-                continue
+            if nodes & ~gone and self._still_possible(before, ~gone):
+                risk = self._headroom.risk_after_removal(gone, nodes & ~gone)
+                if _may_be_worse(before, risk):
+                    yield _OpenLoss(before, nodes & ~gone, risk)
+
+    def _later_loss_objection(self, losses: Sequence[_OpenLoss], is_usual: bool = True) -> Optional[Objection]:
+        """Now the places of the moved pods are known, so a second bound closes more losses."""
+        headroom, doubt = Headroom(self._scheduler, self._owners, self._headroom), None
+        for before, nodes, earlier in losses:
             if self.effort > self.limit:
-                return Objection("not all losses were simulated", is_certain=False)
-            after = simulate_loss(self._scheduler, self._owners, self._key, before.lost)
-            self.effort += after.displaced * len(after.by_order)
-            self._is_close |= len(after.by_order) > 1
+                return Objection("not all failures were simulated", is_certain=False)
+            risk = headroom.risk(nodes, earlier.doubtful)
+            self._moved += 1
+            if not _may_be_worse(before, risk):
+                continue
+            after = simulate_loss(self._scheduler, self._owners, self._key, before.lost, risk)
+            self._moved += after.displaced * len(after.by_order)
             lost = " and ".join(before.lost)
-            stranded = _newly_stranded([before.unplaced], after.unplaced)
+            stranded = _newly_stranded([before.always_unplaced], after.always_unplaced)
             certain = [pod for pod in stranded if not pod.is_unknown]
-            if certain and is_usual and not after.is_tight:
+            if certain and is_usual:
                 return Objection(f"{one_or_count(set(map(str, certain)))} would then depend on {lost}")
             unlucky = (_newly_stranded([before.unplaced, *before.by_order], pods) for pods in after.by_order)
             if pods := certain or next(filter(None, unlucky), []):
@@ -175,6 +202,14 @@ class Removals:
 def one_or_count(pods: Collection[str]) -> str:
     """Return the name of a single pod, or else a number such as `3 pods`."""
     return next(iter(pods)) if len(pods) == 1 else plural(len(pods), "pod")
+
+
+def _may_be_worse(before: Survival, risk: Risk) -> bool:
+    """A workload cannot have more stranded pods than displaced ones."""
+    if risk.doubtful is None:
+        return True
+    stranded = Counter(pod.workload for pod in before.always_unplaced if not pod.is_unknown) if risk.doubtful else {}
+    return any(count > stranded.get(workload, 0) for workload, count in risk.doubtful.items())
 
 
 def _newly_stranded(before: Sequence[Sequence[PodFate]], after: Sequence[PodFate]) -> list[PodFate]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cache
 from typing import Optional
 
@@ -19,8 +19,13 @@ from .queue import Order, Queue
 MAX_LAST_WORKLOADS = 3
 
 
-def other_orders(queue: Queue, results: Sequence[SchedulingResult]) -> Iterator[Order]:
-    """After `run`, yield the orders that may end differently. None does if each pod had more nodes than rivals."""
+def other_orders(
+    queue: Queue, results: Sequence[SchedulingResult], contested: Optional[Collection[WorkloadKey]]
+) -> Iterator[Order]:
+    """After `run`, yield the orders that may end differently. None does if each pod had more nodes than rivals.
+
+    A bound may have shown that the order can decide only for the `contested` workloads.
+    """
     owners, cluster = queue.owners, queue.scheduler.cluster
     choices: dict[WorkloadKey, int] = {}
     for result in results:
@@ -28,6 +33,10 @@ def other_orders(queue: Queue, results: Sequence[SchedulingResult]) -> Iterator[
         choices[workload] = min(count, choices.get(workload, count))
     unlucky = {owners.workload(pod) for pod in queue.successors.values() if _lacks_room(queue, pod)}
     scarce = [workload for workload, count in choices.items() if count <= len(results)]
+    if contested is not None:
+        scarce, is_open = [each for each in scarce if each in contested], not unlucky.isdisjoint(contested)
+        if not (scarce or is_open):
+            return
     if not (scarce or unlucky) or len(choices.keys() | unlucky) < 2:
         return
 
@@ -57,10 +66,15 @@ def bad_order(queue: Queue, last: Optional[WorkloadKey] = None) -> Order:
 
 
 def _sizes(cluster: Cluster) -> Callable[[PodInfo], float]:
+    """Return a function from a pod to its largest share of a resource of the largest node."""
+
+    @cache
+    def largest(resource: str) -> int:
+        return max(cluster.allocatable(resource).amounts) or 1
+
     @cache
     def size(pod_info: PodInfo) -> float:
-        shares = (amount / (max(cluster.allocatable(name).amounts) or 1) for name, amount in pod_info.requests.items())
-        return max(shares, default=0)
+        return max((amount / largest(name) for name, amount in pod_info.requests.items()), default=0)
 
     return size
 

@@ -11,14 +11,15 @@ dead node need their room, too.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from itertools import combinations
 from math import comb
 from typing import Any, NamedTuple, Optional
 
 from ...._base.errors import InputError, Problem
-from ..cluster.node_set import NodeSet, node_count, node_names, node_numbers
+from ...api.workloads import WorkloadKey
+from ..cluster.node_set import NodeSet, node_names, node_numbers
 from ..cluster.pod import Pod
 from ..cluster.volume_binder import finish_provisioning
 from ..results.scheduler import Scheduler, SchedulingResult
@@ -36,10 +37,27 @@ _UNPLACED = (
     Reason.UNKNOWN,
 )
 _KEPT_OUT = Fate(Reason.NODE_DELETION, "a pod that cannot stop keeps its successor from running")
+UNLUCKY = "if the pods restart in an unlucky order, "
+
+
+class Risk(NamedTuple):
+    """What a bound leaves open about a loss. None stands for any workload."""
+
+    doubtful: Optional[Mapping[WorkloadKey, int]]  # those that may keep a pod Pending, with their displaced pods
+    contested: Optional[Collection[WorkloadKey]]  # those of them for which the order of the pods can decide
+    may_wait: bool = False  # A successor may get its node only after the release of the lost pods.
+
+    @property
+    def is_none(self) -> bool:
+        """Whether all successors get a node in any order."""
+        return self.doubtful is not None and not self.doubtful
+
+
+ANY_RISK = Risk(None, None)
 
 
 class Survival(NamedTuple):
-    """The result of losing some topology domains at once."""
+    """The result of losing some topology domains at once. If the order of the pods decides, it has an unlucky one."""
 
     lost: list[str]
     lost_nodes: list[str]
@@ -56,6 +74,12 @@ class Survival(NamedTuple):
     def is_tight(self) -> bool:
         """Whether the order of the pods decides if all get a node."""
         return any(self.by_order) and not all(self.by_order)
+
+    @property
+    def always_unplaced(self) -> list[PodFate]:
+        """The unplaced pods, without those that get a node in a lucky order."""
+        unlucky = {str(pod) for pods in self.by_order for pod in pods} if self.is_tight else set()
+        return [pod for pod in self.unplaced if str(pod) not in unlucky]
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `survival`."""
@@ -138,22 +162,27 @@ def settled(scheduler: Scheduler, owners: Owners, removed: NodeSet = 0) -> Itera
             yield aftermath
 
 
-def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[str], safe: NodeSet = 0) -> Survival:
-    """Return what the loss of the nodes with these values of a label does. The cluster is unchanged afterward.
-
-    The successors of the pods of the `safe` nodes are known to start, and to get a node.
-    """
+def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[str], risk: Risk) -> Survival:
+    """Return what the loss of the nodes with these values of a label does. The cluster is unchanged afterward."""
     cluster = scheduler.cluster
     lost = cluster.with_values(key, domains) & ~cluster.deleted
     names = node_names(lost, cluster.names)
-    if not lost & ~safe:
+    if risk.is_none and not risk.may_wait:
         return Survival(domains, names, *_without_simulation(scheduler, owners, lost))
     with without_nodes(Queue(scheduler, owners), lost) as after:
-        fates, pending, orders = after.fates(), after.pending, list(other_orders(after.queue, after.results))
-    by_order = [pending]
+        fates, by_order = after.fates(), [after.pending]
+        orders = list(other_orders(after.queue, after.results, risk.contested))
+    unlucky: list[PodFate] = []
     for order in orders:
-        with without_nodes(Queue(scheduler, owners, order=order), lost) as unlucky:
-            by_order.append(unlucky.pending)
+        with without_nodes(Queue(scheduler, owners, order=order), lost) as other:
+            by_order.append(other.pending)
+            if by_order[-1] and not unlucky:
+                unlucky = other.fates()
+    if any(by_order) and not all(by_order):  # The first order follows the names, so prefer the result of another one.
+        fates = [
+            pod._replace(message=UNLUCKY + pod.message) if pod.reason is Reason.UNSCHEDULABLE else pod
+            for pod in unlucky or fates
+        ]
     return Survival(domains, names, after.displaced, _unplaced(fates), fates, by_order)
 
 
@@ -175,17 +204,22 @@ def _unplaced(fates: Sequence[PodFate]) -> list[PodFate]:
     return [pod for pod in fates if pod.reason in _UNPLACED]
 
 
+def silent(_text: str) -> None:
+    """Show no progress."""
+
+
 def simulate_losses(
     scheduler: Scheduler,
     owners: Owners,
     count: int,
     key: str,
     removed: Collection[str] = (),
-    safe_nodes: Callable[[int], NodeSet] = lambda _absent: 0,
+    bound: Callable[[NodeSet], Risk] = lambda _lost: ANY_RISK,
+    progress: Callable[[str], None] = silent,
 ) -> list[Survival]:
     """Delete some nodes, then try every loss of `count` domains of a label. Raise InputError for a bad count.
 
-    `safe_nodes` returns the nodes whose loss needs no simulation, if at most so many are lost at once.
+    `bound` returns the risk of losing some nodes. It always sees the same state of the cluster.
     """
     cluster = scheduler.cluster
     gone = cluster.with_names(removed)
@@ -203,10 +237,11 @@ def simulate_losses(
         with settled(scheduler, owners, gone) as of_dead_nodes:
             fates, dead = of_dead_nodes.fates(), set(node_names(cluster.unreachable, cluster.names))
             with without_nodes(Queue(scheduler, owners), gone, deleted=True):
-                safe = safe_nodes(count * max(map(node_count, cluster.domains(key).values())))
-                losses = [
-                    simulate_loss(scheduler, owners, key, list(lost), safe) for lost in combinations(domains, count)
-                ]
+                losses = []
+                for number, lost in enumerate(combinations(domains, count), start=1):
+                    progress(f"simulating failure {number} of {comb(len(domains), count)}")
+                    risk = bound(cluster.with_values(key, lost) & ~cluster.deleted)
+                    losses.append(simulate_loss(scheduler, owners, key, list(lost), risk))
     return [
         loss._replace(unplaced=_unplaced(fates) + loss.unplaced, fates=[*fates, *loss.fates])
         if dead.intersection(loss.lost_nodes)

@@ -1,4 +1,4 @@
-// The Capacity tab: each node with its requests, what its loss means, and whether it can go.
+// The Capacity tab: each node with its requests, what its loss means, and whether it can be removed. The endangered nodes come first.
 const capacity = data.capacity;
 const shownNodes = () => capacity.nodes.filter((node) => `${node.name} ${node.domain}`.toLowerCase().includes(selected.words));
 
@@ -9,7 +9,7 @@ function capacityOverview() {
     ...(capacity.kinds.length ? capacity.kinds : [{ ...capacity, nodes: "", devices: [] }]).map((kind) =>
       make("section", { class: "share" }, make("h2", {}, kind.nodes ? `Requested on ${kind.nodes}` : "Requested by pods"), usages(kind))),
     bars(`If a ${capacity.unit} fails`, [["can fail", styled("good"), "good"], ["costs replicas or is in doubt", styled("warning"), "warning"], ["must not fail", styled("error"), "error"], ["not checked", styled("dim"), "note"]]),
-    bars("Nodes to give back", [[spare > 1 ? "can go together" : "can go", spare, "good"], ["stay", capacity.nodes.length - spare, "none"]]),
+    bars("Removable nodes", [[spare > 1 ? "can be removed together" : "can be removed", spare, "good"], ["stay", capacity.nodes.length - spare, "none"]]),
   ];
 }
 
@@ -34,7 +34,7 @@ function buildCapacity(panel) {
   panel.append(
     ...capacity.summary.map((sentence) => make("p", { class: "sentence" }, sentence)),
     capacity.command ? make("pre", {}, make("code", {}, capacity.command)) : "",
-    make("p", { class: "lead" }, "The bars show what pods request, not what they use. Each \u201cyes\u201d holds if only that node goes."),
+    make("p", { class: "lead" }, "The bars show what pods request, not what they use. Each \u201cyes\u201d holds if only that node is removed."),
     list);
   onFilter(() => {
     list.replaceChildren();

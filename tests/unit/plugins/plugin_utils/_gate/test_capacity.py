@@ -12,6 +12,7 @@ import shlex
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object, snapshot_header
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.plans.headroom import Headroom
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.survival import ANY_RISK
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.checks import capacity as checks
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.text import SCREEN_LINES
@@ -75,15 +76,16 @@ SHOP += workload("web", "bbcd")
 
 def test_the_table_has_a_row_for_each_node(gate):
     expected = """\
-node  cpu  memory  if it fails              can it go?
+node  cpu  memory  if it fails              removable?
 a     25%  8%      default/db stays down    no: a local volume
 b     50%  16%     all pods get a node      yes
 c     25%  8%      all pods get a node      yes
 d     25%  8%      all pods get a node      yes
 m     0%   0%      the control plane stops  no: the control plane
 
-The cluster depends on 2 of its 5 nodes: default/db would stay down. Pods request 27% of its CPU and 8% of its memory.
-c can go. To check that:
+The cluster depends on 2 of its 5 nodes: if a fails, default/db would stay down. Pods request 27% of its CPU and 8% of
+its memory.
+c can be removed. To check that:
   kubectl gate --snapshot cluster.json --survive 1 --drain c --drain-remove
 
 gate: accepted (1 warning)
@@ -265,7 +267,7 @@ def test_the_table_follows_the_zones(gate):
     _code, output = gate(objects, "--survive-key", ZONE)
 
     assert output.splitlines()[:6] == [
-        "node  zone  cpu  memory  if its zone fails                can it go?",
+        "node  zone  cpu  memory  if its zone fails                removable?",
         "a     x     25%  8%      all pods get a node              yes",
         "b     x     25%  8%      all pods get a node              yes",
         "c     x     0%   0%      all pods get a node              yes",
@@ -310,7 +312,8 @@ def test_a_large_cluster_gets_one_screen_with_the_worst_nodes_first(gate, monkey
     assert len(lines) <= SCREEN_LINES
     assert "n41" == next(line for line in lines if "%" in line).split()[0]
     assert set(names) == {line.split()[0] for line in complete if "%  " in line}
-    assert ["yes"] * 20 + ["not checked"] * 21 + ["no: a local volume"] == [found[name] for name in names[:42]]
+    assert ["yes"] * 10 + ["not checked"] * 31 + ["no: a local volume"] == [found[name] for name in names[:42]]
+    assert "not checked" not in "".join(complete)
 
 
 def test_manifests_get_no_table(gate, tmp_path):
@@ -358,14 +361,17 @@ def random_cluster(rng):
 
 @pytest.mark.parametrize("seed", range(12))
 def test_skipping_the_losses_with_headroom_changes_no_answer(gate, monkeypatch, seed):
-    monkeypatch.setattr(checks, "_together", lambda removals, names: names[:4] * (not removals.objection(names[:4])))
+    def four_together(removals, names, _options):
+        return [] if removals.objection(names[:4]) else names[:4]
+
+    monkeypatch.setattr(checks, "_together", four_together)
     monkeypatch.setattr(checks, "USUAL_EFFORT", 0)
     monkeypatch.setattr(checks, "MIN_CHECKED", 8)
     objects = random_cluster(random.Random(seed))
     arguments = ["-o", "json", *(["--drain", "n1,n2", "--drain-remove"] if seed % 3 == 2 else [])]
     quick = json.loads(gate(objects, *arguments)[1])
 
-    monkeypatch.setattr(Headroom, "tight_nodes", lambda _self, _absent: -1)
+    monkeypatch.setattr(Headroom, "_risk", lambda _self, _absent, _pods: ANY_RISK)
 
     assert json.loads(gate(objects, *arguments)[1]) == quick
 
@@ -386,7 +392,6 @@ def test_room_on_many_nodes_does_not_help_every_pod(gate, objects, text):
 
 
 def test_a_search_that_runs_out_of_effort_names_only_checked_nodes(gate, monkeypatch):
-    monkeypatch.setattr(checks, "MAX_EFFORT", 30)
-    monkeypatch.setattr(checks, "MIN_CHECKED", 0)
+    monkeypatch.setattr(checks, "TOGETHER_EFFORT", 1)
 
     assert ["a"] == capacity(gate, [*nodes("abcd"), *workload("web", "abcd")])["removable"]

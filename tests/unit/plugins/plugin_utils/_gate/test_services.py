@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object, snapshot_header
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.capacity import answers as styled_answers
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.capacity import page_entry, verdict
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.test_capacity import (
     CLAIM,
@@ -133,7 +134,22 @@ LOSSES = {
     "many workloads": (
         [each for name in "wxyz" for each in workload(name, "a", "100m", kind="StatefulSet")],
         "yes",
-        f"default/w is down {UNTIL}; default/x is down {UNTIL}; 2 more workloads are affected",
+        f"default/w, default/x, default/y and default/z are down {UNTIL}",
+    ),
+    "several effects": (
+        [
+            *(each for name in ("api", "web") for each in workload(name, "aa", "100m")),
+            *workload("cache", "abc", "100m", kind="StatefulSet"),
+            *workload("queue", "ab", "100m", kind="StatefulSet"),
+            *(each for name in "abcde" for each in workload(name, "a", "100m", nodeSelector={HOSTNAME: "a"})),
+            *workload("shop-db", "a", "100m", kind="StatefulSet", nodeSelector={HOSTNAME: "a"}),
+        ],
+        "no",
+        (
+            "default/shop-db, default/a, default/b, default/c and 2 more stay down; "
+            "default/api and default/web lose all their replicas for minutes; "
+            f"default/queue (1 of 2) and default/cache (2 of 3) keep only some replicas {UNTIL}"
+        ),
     ),
 }
 
@@ -169,6 +185,18 @@ def test_only_the_row_of_a_dead_node_names_the_pods_that_wait_there():
     rows = [each.if_it_fails for each in check(objects, survive=1).capacity.nodes]
 
     assert ["all pods get a node", "all pods get a node", f"it is down; default/db is down {UNTIL}"] == rows
+
+
+def test_the_closing_line_describes_one_loss():
+    sets = {"one": "a", "two": "b", "three": "b"}
+    objects = [each for name, on in sets.items() for each in workload(name, on, kind="StatefulSet")]
+
+    table = check([*nodes("abcd"), *objects], survive=1).capacity
+
+    assert f"survives the loss of any node, but at worst, if b fails, 2 services would be down {UNTIL}" == verdict(
+        table
+    )
+    assert ["b", "a", "c", "d"] == [each["name"] for each in page_entry(table)["nodes"]]
 
 
 def test_a_service_that_is_down_looks_worse_than_one_that_loses_a_replica():
@@ -294,17 +322,16 @@ def test_a_later_quota_rejects_the_next_pod_unless_the_release_corrects_the_temp
     assert unplaced == [pod.name for loss in losses for pod in loss.unplaced]
 
 
-@pytest.mark.parametrize(("name", "survives"), [("api", "yes"), ("zapi", "no")])
-def test_an_answer_that_depends_on_the_order_says_so(name, survives):
+@pytest.mark.parametrize("name", ["api", "zapi"], ids=["before web", "after web"])
+def test_a_loss_that_depends_on_the_order_is_a_warning_with_any_names(name):
     objects = [*nodes("abc"), *workload("b", "b"), *workload("c", "c", "2500m"), *workload("web", "a")]
 
-    found = row([*objects, *workload(name, "a", "2500m")])
+    result = check([*objects, *workload(name, "a", "2500m")], survive=1)
 
-    assert (survives, True, f"tight: default/{name}-0 may get no node") == (
-        found.survives,
-        found.tight,
-        found.if_it_fails,
-    )
+    found, finding = result.capacity.nodes[0], result.findings[0]
+    assert ("no", True, f"tight: default/{name}-0 may get no node") == (found.survives, found.tight, found.if_it_fails)
+    assert ("warning", "loss-not-survived", "a") == (finding.severity, finding.rule, finding.object.name)
+    assert "if the pods restart in an unlucky order" in finding.message
 
 
 def test_a_node_is_not_offered_if_the_rest_is_tight():
@@ -323,7 +350,7 @@ def test_an_important_pod_that_comes_late_may_preempt_one_that_cannot_move():
 
     found = row([*cluster, *stuck, *pods])
 
-    assert ("yes", "tight: default/db-0 may get no node") == (found.survives, found.if_it_fails)
+    assert ("no", "tight: default/db-0 may get no node") == (found.survives, found.if_it_fails)
 
 
 def test_a_large_pod_with_other_options_may_take_the_room_of_important_ones():
@@ -333,7 +360,7 @@ def test_a_large_pod_with_other_options_may_take_the_room_of_important_ones():
 
     found = row([*cluster, *pods, *workload("large", "a", "1500m"), *workload("half", "a", "500m")])
 
-    assert ("yes", True) == (found.survives, found.tight)
+    assert ("no", True) == (found.survives, found.tight)
 
 
 def shared_gpu(on):
@@ -532,7 +559,8 @@ def test_a_drain_and_a_loss_strand_the_same_pods_without_budgets_and_spreads(see
     for loss in check(objects, survive=1).survival:
         (drained,) = check(objects, drain=loss.lost, drain_remove=True).drain.drains
 
-        assert {pod.pod for pod in loss.unplaced} == {pod.name for pod in drained.affected}
+        in_the_same_order = loss.by_order[0] if loss.is_tight else loss.unplaced
+        assert {pod.pod for pod in in_the_same_order} == {pod.name for pod in drained.affected}
 
 
 @pytest.mark.parametrize("seed", range(25))

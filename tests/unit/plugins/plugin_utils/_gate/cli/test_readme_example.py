@@ -28,4 +28,4 @@ def test_the_capacity_example_of_the_readme_needs_no_cluster(kubectl_gate, monke
     code, output, errors = kubectl_gate(arguments)
 
     assert (0, "") == (code, errors)
-    assert "can it go?" in output
+    assert "removable?" in output
