@@ -151,6 +151,22 @@ pods:
       type: list
       elements: dict
       sample: [{field: "spec.containers[0].resources.requests.memory", from: 64Mi, to: 128Mi}]
+    to_guaranteed_reserves:
+      description:
+        - How much more CPU and memory the scheduler reserves after the changes of RV(pods[].to_guaranteed).
+        - C(pod) is for one pod. C(all_replicas) is for the replicas in the manifest, and is null for a DaemonSet.
+      type: dict
+      version_added: 0.11.0
+      sample: {pod: {memory: 64Mi}, all_replicas: {memory: 192Mi}}
+    to_guaranteed_by_limits:
+      description:
+        - The alternative to RV(pods[].to_guaranteed), in the same format. It lowers the limits to the requests.
+        - A lower CPU limit throttles the container. With a lower memory limit, the kernel may kill the container.
+        - Empty if no limit is above its request.
+      type: list
+      elements: dict
+      version_added: 0.11.0
+      sample: [{field: "spec.containers[0].resources.limits.memory", from: 128Mi, to: 64Mi}]
 summary:
   description: Number of pod templates per QoS class.
   returned: always

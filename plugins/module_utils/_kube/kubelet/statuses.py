@@ -187,7 +187,7 @@ def _pressure(spec: Object, resource: str, message: str) -> Explanation:
     needs = [
         f"{_readable(resource, usage)} {resource} for {kind.lower()} {name}" for kind, name, usage, _ask in consumers
     ]
-    fix = f"request at least {' and '.join(needs)}"
+    fix = f"request at least {' and '.join(needs)} (an estimate: the usage at the eviction)"
     limited = {entry.get("name") for entry in all_containers(spec) if MEMORY in resources_of(entry, LIMITS)}
     if resource == MEMORY and not field_at(spec, "resources.limits.memory"):
         fix += _AGAINST_LEAKS if any(name not in limited for _kind, name, _usage, _ask in consumers) else ""

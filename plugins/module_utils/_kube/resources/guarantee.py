@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The smallest changes that make a pod Guaranteed, verified by computing the class again.
 
-A request is raised to its limit; a limit is never lowered. If neither is set, the scheduler's defaults for containers
-without requests apply (Kubernetes `pkg/scheduler/util/pod_resources.go`).
+A request is raised to its limit, or the limit is lowered to the request. If neither is set, the scheduler's defaults
+for containers without requests apply (Kubernetes `pkg/scheduler/util/pod_resources.go`).
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from ..api.versions import FeatureGates
 from .defaulting import default_pod_spec
 from .limit_ranges import LimitRange
 from .qos import GUARANTEED, QOS_RESOURCES, ResourceOwner, qos_class, resource_owners, uses_pod_level
-from .requests import aggregate_containers
+from .requests import aggregate_containers, pod_requests
 from .resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from .resource_names import CPU
 
@@ -33,8 +33,13 @@ class FieldChange(NamedTuple):
     after: str
 
 
-def to_guaranteed(spec: Object, gates: FeatureGates, limit_ranges: Sequence[LimitRange] = ()) -> list[FieldChange]:
-    """Return the changes to a pod spec that is not yet defaulted, or none if it is already Guaranteed."""
+def to_guaranteed(
+    spec: Object, gates: FeatureGates, limit_ranges: Sequence[LimitRange] = (), keeps: str = LIMITS
+) -> list[FieldChange]:
+    """Return the changes to a pod spec that is not yet defaulted, or none if it is already Guaranteed.
+
+    Where a request and its limit differ, `keeps` names the one that stays.
+    """
 
     def stored_with(changes: list[FieldChange]) -> Object:
         return default_pod_spec(_apply(spec, changes) if changes else spec, gates, limit_ranges=limit_ranges)
@@ -45,7 +50,7 @@ def to_guaranteed(spec: Object, gates: FeatureGates, limit_ranges: Sequence[Limi
     pod_level = uses_pod_level(stored, gates)
     changes: list[FieldChange] = []
     for owner, defaulted in zip(resource_owners(spec, pod_level), resource_owners(stored, pod_level)):
-        targets = _pod_level_limits(stored) if pod_level else _container_limits(defaulted.value)
+        targets = _pod_level_limits(stored, keeps) if pod_level else _container_limits(defaulted.value, keeps)
         changes += _changes(owner, defaulted.value, targets)
     if pod_level:
         changes += _pod_level_requests(spec, stored_with(changes))
@@ -55,6 +60,13 @@ def to_guaranteed(spec: Object, gates: FeatureGates, limit_ranges: Sequence[Limi
             if qos_class(stored_with(others), gates) == GUARANTEED:
                 changes = others
     return changes if qos_class(stored_with(changes), gates) == GUARANTEED else []
+
+
+def requests_after(
+    spec: Object, changes: list[FieldChange], gates: FeatureGates, limit_ranges: Sequence[LimitRange]
+) -> Mapping[str, Quantity]:
+    """Return the effective requests of a pod with the changes."""
+    return pod_requests(default_pod_spec(_apply(spec, changes), gates, limit_ranges=limit_ranges), gates)
 
 
 def _apply(spec: Object, changes: list[FieldChange]) -> Object:
@@ -71,15 +83,15 @@ def _apply(spec: Object, changes: list[FieldChange]) -> Object:
     return result
 
 
-def _container_limits(container: Object) -> dict[str, Quantity]:
-    """Prefer the existing limit, then the request, then the scheduler's default."""
-    lists = [*(quantities(resources_of(container, kind)) for kind in (LIMITS, REQUESTS)), _SCHEDULER_DEFAULTS]
+def _container_limits(container: Object, keeps: str) -> dict[str, Quantity]:
+    """Prefer the amount that stays, then the other one, then the scheduler's default."""
+    lists = [*(quantities(resources_of(container, kind)) for kind in (keeps, LIMITS, REQUESTS)), _SCHEDULER_DEFAULTS]
     return {name: next(each[name] for each in lists if each.get(name, ZERO).sign() > 0) for name in QOS_RESOURCES}
 
 
-def _pod_level_limits(spec: Object) -> dict[str, Quantity]:
+def _pod_level_limits(spec: Object, keeps: str) -> dict[str, Quantity]:
     """A pod-level limit must also cover the containers' total requests and each container's limit."""
-    lists = [resources_of(spec, REQUESTS), resources_of(spec, LIMITS)]
+    lists = [resources_of(spec, REQUESTS), resources_of(spec, keeps)]
     lists += [resources_of(container, LIMITS) for container in all_containers(spec)]
     amounts = [*map(quantities, lists), aggregate_containers(spec, REQUESTS)]
     largest = {name: max((each[name] for each in amounts if name in each), default=ZERO) for name in QOS_RESOURCES}

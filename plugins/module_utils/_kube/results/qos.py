@@ -9,19 +9,20 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from ..._base.text import plural
 from ..api.documents import Document, Documents
 from ..api.findings import Subject
 from ..api.objects import Object
-from ..api.quantity import Quantity
+from ..api.quantity import ZERO, Quantity
 from ..api.versions import FeatureGates
 from ..api.workloads import WORKLOADS, PodTemplateRef, TemplatePaths, pod_templates
 from ..kubelet.cgroups import NodeMemory, container_cgroup, exclusive_cpus, pod_cgroup
 from ..kubelet.eviction import CRITICAL_PRIORITY, pod_priority
 from ..kubelet.oom import oom_score_adj
 from ..resources.defaulting import default_pod_spec
-from ..resources.guarantee import FieldChange, to_guaranteed
+from ..resources.guarantee import FieldChange, requests_after, to_guaranteed
 from ..resources.limit_ranges import LimitRange, is_limit_range, parse_limit_range, violations
-from ..resources.qos import QOS_CLASSES, qos_class, qos_reason, uses_pod_level
+from ..resources.qos import QOS_CLASSES, QOS_RESOURCES, qos_class, qos_reason, uses_pod_level
 from ..resources.requests import pod_limits, pod_requests
 from ..resources.resource_lists import LIMITS, REQUESTS, is_sidecar, quantities, resources_of
 from ..validation.schema.check import SchemaCache
@@ -63,13 +64,39 @@ class QosResult(NamedTuple):
     containers: list[ContainerQos]
     to_guaranteed: list[FieldChange]
     is_pod_level: bool = False  # `spec.resources` decides the class.
+    more_requests: Mapping[str, Quantity] = {}  # of one pod, after the changes of `to_guaranteed`
+    by_lower_limits: Sequence[FieldChange] = ()  # the alternative to `to_guaranteed`
+    replicas: Optional[int] = None
+
+    def price(self, pods: int = 0) -> str:
+        """Return what `to_guaranteed` reserves, as a clause, or "". `pods` counts if the manifest has fewer."""
+        count = max(pods, self.replicas or 0)
+        amounts = [f"{amount} more {name}" for name, amount in self._more_for(count or 1).items()]
+        scope = {0: " for each pod", 1: ""}.get(count, f" for its {plural(count, 'pod')}")
+        return f", which reserves {' and '.join(amounts)}{scope}" if amounts else ""
+
+    @property
+    def risk(self) -> str:
+        """What the changes of `by_lower_limits` may do to a container, as a clause."""
+        risks = {"cpu": "throttles the CPU at that limit", "memory": "kills a container that needs more memory"}
+        names = {change.field.rpartition(".")[2] for change in self.by_lower_limits if change not in self.to_guaranteed}
+        return ", which " + ", and ".join(risk for name, risk in risks.items() if name in names)
+
+    def _more_for(self, pods: int) -> dict[str, str]:
+        return _canonical({name: _times(amount, pods) for name, amount in self.more_requests.items()})
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `pods`."""
         entry = dict(self._asdict(), requests=_canonical(self.requests), limits=_canonical(self.limits))
-        del entry["is_pod_level"], entry["subject"]
+        for name in ("by_lower_limits", "is_pod_level", "more_requests", "replicas", "subject"):
+            del entry[name]
         entry["containers"] = [container.as_dict() for container in self.containers]
-        entry["to_guaranteed"] = [{"field": field, "from": old, "to": new} for field, old, new in self.to_guaranteed]
+        entry["to_guaranteed"] = _as_dicts(self.to_guaranteed)
+        entry["to_guaranteed_reserves"] = {
+            "pod": self._more_for(1),
+            "all_replicas": None if self.replicas is None else self._more_for(self.replicas),
+        }
+        entry["to_guaranteed_by_limits"] = _as_dicts(self.by_lower_limits)
         return {**self.subject.as_dict(), **entry}
 
 
@@ -129,7 +156,18 @@ def pod_qos(
     """Return the QoS of a pod template that the API server can decode."""
     spec = default_pod_spec(template.spec, gates, limit_ranges=ranges)
     qos = qos_class(spec, gates)
-    changes = to_guaranteed(template.spec, gates, ranges)
+    changes, requests = to_guaranteed(template.spec, gates, ranges), pod_requests(spec, gates)
+    after = requests_after(template.spec, changes, gates, ranges) if changes else {}
+    more = {
+        name: after[name] - requests.get(name, ZERO)
+        for name in QOS_RESOURCES
+        if after.get(name, ZERO) > requests.get(name, ZERO)
+    }
+    lowered = to_guaranteed(template.spec, gates, ranges, keeps=REQUESTS) if more.keys() & requests.keys() else []
+
+    def in_template(own: Sequence[FieldChange]) -> list[FieldChange]:
+        return [change._replace(field=f"{template.spec_path}.{change.field}") for change in own]
+
     return QosResult(
         subject=subject,
         template=template.path,
@@ -137,12 +175,15 @@ def pod_qos(
         reason=qos_reason(spec, gates, qos),
         limit_ranges=[each.name for each in ranges],
         forbidden=violations(spec, ranges, gates),
-        requests=pod_requests(spec, gates),
+        requests=requests,
         limits=pod_limits(spec, gates),
         cgroup=pod_cgroup(spec, qos, gates),
         containers=list(_containers(spec, template.spec_path, qos, gates, node)),
-        to_guaranteed=[FieldChange(f"{template.spec_path}.{field}", old, new) for field, old, new in changes],
+        to_guaranteed=in_template(changes),
         is_pod_level=uses_pod_level(spec, gates),
+        more_requests=more,
+        by_lower_limits=[] if set(lowered) <= set(changes) else in_template(lowered),
+        replicas=template.replicas,
     )
 
 
@@ -150,9 +191,9 @@ def with_injected(own: QosResult, running: QosResult) -> QosResult:
     """Return the QoS of the pod as it runs, with only the containers and changes that its template has a place for."""
     paths = tuple(f"{container.path}." for container in own.containers)
     containers = [container for container in running.containers if f"{container.path}." in paths]
-    changes = running.to_guaranteed
-    needs_injector = any("ontainers[" in change.field and not change.field.startswith(paths) for change in changes)
-    return running._replace(containers=containers, to_guaranteed=[] if needs_injector else changes)
+    if any("ontainers[" in change.field and not change.field.startswith(paths) for change in running.to_guaranteed):
+        running = running._replace(to_guaranteed=[], more_requests={}, by_lower_limits=())  # They need the injector.
+    return running._replace(containers=containers)
 
 
 def count_classes(pods: Iterable[QosResult]) -> dict[str, int]:
@@ -184,6 +225,14 @@ def _containers(spec: Object, path: str, qos: str, gates: FeatureGates, node: No
                 exclusive_cpus=0 if role == "ephemeral" else exclusive_cpus(container, spec, qos, gates),
                 cgroup=container_cgroup(container, spec, qos, gates, node, critical=critical),
             )
+
+
+def _as_dicts(changes: Sequence[FieldChange]) -> list[dict[str, Optional[str]]]:
+    return [{"field": field, "from": old, "to": new} for field, old, new in changes]
+
+
+def _times(amount: Quantity, count: int) -> Quantity:
+    return Quantity(amount.milli_value() * count, -3, amount.format)
 
 
 def _canonical(amounts: Mapping[str, Quantity]) -> dict[str, str]:

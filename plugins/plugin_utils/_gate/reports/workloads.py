@@ -40,7 +40,9 @@ def explain_class(qos: QosResult) -> Iterator[tuple[str, str]]:
     if qos.to_guaranteed:
         is_guess = any(not {CPU, MEMORY}.issubset(container.requests) for container in qos.containers)
         caution = " (measure what has no request yet: these amounts are the scheduler's defaults)" if is_guess else ""
-        yield "for Guaranteed: ", _changes(qos, qos.to_guaranteed) + caution
+        yield "for Guaranteed: ", _changes(qos, qos.to_guaranteed) + qos.price() + caution
+    if qos.by_lower_limits:
+        yield "or: ", _changes(qos, qos.by_lower_limits) + qos.risk
     pinned = [container for container in qos.containers if container.exclusive_cpus and container.role != "init"]
     if pinned:
         cpus = ", ".join(f"{plural(container.exclusive_cpus, 'CPU')} for {container.name}" for container in pinned)

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from .....module_utils._kube.resources.guarantee import FieldChange
 from .....module_utils._kube.resources.qos import BEST_EFFORT, BURSTABLE, GUARANTEED, QOS_CLASSES
 from .....module_utils._kube.results.workload import WorkloadReport
 from ..field import Field
@@ -29,5 +30,11 @@ class Qos(NamedTuple):
         if BURSTABLE in self.classes and qos.qos_class == BEST_EFFORT:
             fix = "request cpu or memory in at least one container"
         elif GUARANTEED in self.classes:
-            fix = "; ".join(f"set {change.field} to {change.after}" for change in qos.to_guaranteed)
+            fix = _settings(qos.to_guaranteed) + qos.price(len(workload.placements))
+            if qos.by_lower_limits:
+                fix += f"; or {_settings(qos.by_lower_limits)}{qos.risk}"
         yield Violation(f"is {qos.qos_class}, not {' or '.join(self.classes)}: {qos.reason}", fix)
+
+
+def _settings(changes: Sequence[FieldChange]) -> str:
+    return " and ".join(f"set {change.field} to {change.after}" for change in changes)

@@ -34,7 +34,10 @@ def container(**status):
         (
             LOW.format("memory") + USING,
             "the kubelet evicted it, because n1 was low on memory: 80Mi available, below the threshold of 100Mi",
-            "request at least 900Mi memory for container app, and set a memory limit, or a leak fills any node",
+            (
+                "request at least 900Mi memory for container app (an estimate: the usage at the eviction), "
+                "and set a memory limit, or a leak fills any node"
+            ),
         ),
         (
             "The node was low on resource: ephemeral-storage. ",

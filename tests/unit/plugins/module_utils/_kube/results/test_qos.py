@@ -56,6 +56,10 @@ def test_the_complete_result_of_a_workload():
         "to_guaranteed": [
             {"field": "spec.template.spec.containers[0].resources.requests.cpu", "from": "100m", "to": "200m"}
         ],
+        "to_guaranteed_reserves": {"pod": {"cpu": "100m"}, "all_replicas": {"cpu": "100m"}},
+        "to_guaranteed_by_limits": [
+            {"field": "spec.template.spec.containers[0].resources.limits.cpu", "from": "200m", "to": "100m"}
+        ],
     } == {name: value for name, value in found.items() if name not in ("cgroup", "containers")}
     assert [
         ("log", "sidecar", {"cpu": "100m", "memory": "64Mi"}, 997),
