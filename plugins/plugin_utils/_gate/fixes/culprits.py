@@ -10,17 +10,16 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ....module_utils._base.errors import InputError
-from ....module_utils._base.text import plural
 from ....module_utils._input.schedule_options import schedule_request
 from ....module_utils._kube.api.exports import without_past_and_derived
 from ....module_utils._kube.api.objects import field_at, mapping, mappings, text
-from ....module_utils._kube.api.workloads import PodTemplateRef, WorkloadKey
+from ....module_utils._kube.api.workloads import PodTemplateRef, WorkloadKey, pod_templates
 from ....module_utils._kube.results.schedule import pending_pods
-from ....module_utils._kube.scheduling.framework import CycleState
-from ....module_utils._kube.scheduling.plans.causes import most_relevant_first, unmet_everywhere
+from ....module_utils._kube.scheduling.cluster.pod import Pod
+from ....module_utils._kube.scheduling.plans.causes import plain_cause, removal_advice
 from ....module_utils._kube.scheduling.plans.cheapest import LABEL, MOVES, PRIORITY, Plan, cheapest_plans
 from ....module_utils._kube.scheduling.plans.moves import Move
-from ....module_utils._kube.scheduling.plans.obstacles import Obstacle, listed, obstacles
+from ....module_utils._kube.scheduling.plans.obstacles import obstacles
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
 from ....module_utils._kube.scheduling.results.preemption import preempt
 from ....module_utils._kube.scheduling.results.scheduler import SchedulingResult
@@ -31,7 +30,6 @@ from .trials import with_cluster_objects, with_moved_pods, with_parts
 
 MAX_WORKLOADS = 10  # A search can take seconds, and one screen shows no more.
 MAX_PODS = 3  # For more Pending pods of a workload, moves are no simple fix.
-MAX_OBSTACLES = 2
 _ABOVE_CRITICAL = 2_000_002_000
 
 
@@ -53,7 +51,8 @@ def find_culprits(request: Request, keys: Collection[WorkloadKey]) -> dict[Workl
         return {}
     manifests = request.with_documents(without_past_and_derived(request.manifests.documents.documents)).manifests
     found: dict[WorkloadKey, Culprits] = {}
-    running = None
+    running, (loaded, _gates, paths, namespace) = None, manifests
+    release = [template for each in loaded.documents for template in pod_templates(each.value, paths, namespace)]
     try:
         for scheduler, template, result in pending_pods(
             schedule_request(manifests, request.cluster, request.options.schedule, request.options.apply_method)
@@ -62,13 +61,16 @@ def find_culprits(request: Request, keys: Collection[WorkloadKey]) -> dict[Workl
                 found[template.key] = found[template.key]._replace(pending=found[template.key].pending + 1)
             elif template.key in keys and len(found) < MAX_WORKLOADS:
                 running = running or RunningCluster(scheduler)
-                found[template.key] = _culprits(running, template, result)
+                found[template.key] = _culprits(running, template, result, release)
             elif template.key in keys:
                 in_the_way = obstacles(result.cycle, result.fit)
                 has_pods = any(obstacle.pods for obstacle in in_the_way)
-                found[template.key] = Culprits(_cause(result.cycle, in_the_way), is_complete=not has_pods)
+                found[template.key] = Culprits(plain_cause(result.cycle, in_the_way), is_complete=not has_pods)
     except InputError:  # The checks have left out a malformed object, and report it.
         return {}
+    for key, own in found.items():
+        if own.removal and own.pending > 1:
+            found[key] = own._replace(removal=f"for the first of its {own.pending} Pending pods, {own.removal}")
     return found
 
 
@@ -94,7 +96,9 @@ def plan_fixes(request: Request, templates: Sequence[PodTemplateRef], culprits: 
             yield Fix(LABEL, plan.text, with_parts(request, template.owner, [(labels, kept)]))
 
 
-def _culprits(running: RunningCluster, template: PodTemplateRef, result: SchedulingResult) -> Culprits:
+def _culprits(
+    running: RunningCluster, template: PodTemplateRef, result: SchedulingResult, release: Sequence[PodTemplateRef]
+) -> Culprits:
     pod = result.replica.pod
     running.pending = [other for other in running.pending if str(other) != str(pod)]  # An exported pod is in both.
     selector = mapping(field_at(template.owner, "spec.selector"))
@@ -104,11 +108,11 @@ def _culprits(running: RunningCluster, template: PodTemplateRef, result: Schedul
     }
     found = obstacles(result.cycle, result.fit)
     if not any(obstacle.pods for obstacle in found):
-        return Culprits(_cause(result.cycle, found))
+        return Culprits(plain_cause(result.cycle, found))
     plans, is_complete = cheapest_plans(running, pod, result.replica.daemon_node, fixed)
     useful = [plan for plan in plans if plan.kind in (LABEL, MOVES, PRIORITY)]
     restarts = find_restarts(running, pod.pod_info, found)
-    cause, removal = _cause(result.cycle, found), _removal(running, result)
+    cause, removal = plain_cause(result.cycle, found), _removal(running, result, release)
     return Culprits(
         cause, removal, useful, restarts=restarts, is_complete=is_complete, local_claim=_local_claim(result)
     )
@@ -124,24 +128,29 @@ def _local_claim(result: SchedulingResult) -> str:
     return ""
 
 
-def _cause(cycle: CycleState, found: Sequence[Obstacle]) -> str:
-    """Return what `kubectl gate why` leads with: what no node has, or else the nodes that come closest."""
-    if cause := unmet_everywhere(cycle):
-        return f"no node fits, because {cause}"
-    ranked = most_relevant_first(cycle, found)
-    sentences = [f"On {obstacle.text}" for obstacle in ranked[:MAX_OBSTACLES]]
-    if others := sum(len(obstacle.nodes) for obstacle in ranked[MAX_OBSTACLES:]):
-        sentences.append(f"Other causes rule out {plural(others, 'more node')}")
-    return ". ".join(["no node fits", *sentences])
-
-
-def _removal(running: RunningCluster, result: SchedulingResult) -> str:
+def _removal(running: RunningCluster, result: SchedulingResult, release: Sequence[PodTemplateRef]) -> str:
     """The victims of a pod that outranks all others are the fewest and least important ones."""
     pod_info = result.cycle.pod_info
     cycle, fit = running.fit(replace(pod_info, spec={**pod_info.spec, "priority": _ABOVE_CRITICAL}))
     for candidate in preempt(cycle, fit, running.scheduler.budgets).candidates[:1]:
-        return f"remove {listed(candidate.victims)} from {running.cluster.names[candidate.number]}"
+        owners = {pod: _owner(running, pod, release) for pod in candidate.victims}
+        removal = removal_advice(owners, running.cluster.names[candidate.number])
+        containers = [{**container, "ports": []} for container in mappings(pod_info.spec.get("containers"))]
+        if (
+            pod_info.ports
+            and running.fit(replace(pod_info, spec={**pod_info.spec, "containers": containers}))[1].feasible
+        ):
+            return f"use a free host port, or {removal}"
+        return removal
     return ""
+
+
+def _owner(running: RunningCluster, pod: Pod, release: Sequence[PodTemplateRef]) -> WorkloadKey:
+    """The snapshot lacks the pods of the release. Their names begin with the name of their workload."""
+    keys = [each.key for each in release if f"{pod}-".startswith(f"{each.namespace}/{each.name}-")]
+    if running.evictable(pod) or not keys:
+        return running.top_owner(pod)
+    return max(keys, key=lambda key: len(key[2]))
 
 
 def _moves_for_all(request: Request, template: PodTemplateRef, plan: Plan, pending: int) -> Fix:

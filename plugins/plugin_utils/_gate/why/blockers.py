@@ -5,21 +5,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....module_utils._kube.api.objects import field_at, mapping, mappings
 from ....module_utils._kube.api.workloads import pod_templates
 from ....module_utils._kube.resources.resource_lists import LIMITS, REQUESTS, containers, resources_of
+from ....module_utils._kube.resources.resource_names import MEMORY
 from ....module_utils._kube.scheduling.cluster.node import parse_amounts
 from ....module_utils._kube.scheduling.cluster.node_set import node_names, node_numbers
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.framework import CycleState
 from ....module_utils._kube.scheduling.plans.cheapest import Plan
+from ....module_utils._kube.scheduling.plans.obstacles import MAX_NAMED, Obstacle
 from ....module_utils._kube.scheduling.plans.repairs import rollout_plans
 from ....module_utils._kube.scheduling.results.details import readable_amount
 from ....module_utils._kube.scheduling.results.replicas import POD_TEMPLATE_HASH
 from ....module_utils._kube.scheduling.simulation.rollout_limits import deployment_limits
+from .answers import title
 from .conditions import FAULTS
 from .state import ClusterState
 
@@ -40,7 +43,10 @@ def broken_nodes_for(state: ClusterState, pod: Pod) -> list[str]:
 
 
 def unblocking_rollout(state: ClusterState, pod: Pod) -> Plan | None:
-    """Return the plan for a new pod that would fit in place of the old ones, which stop only after it is ready."""
+    """Return the plan for a new pod that would fit in place of the old ones, which stop only after it is ready.
+
+    The plan is not confirmed yet.
+    """
     running = state.running
     workload = running.workload_of(pod)
     document = running.document(*workload)
@@ -84,3 +90,24 @@ def oversized(state: ClusterState, pod: Pod, cycle: CycleState) -> Iterator[str]
             total = readable_amount(resource, capacity, round_down=True)
             reserved = readable_amount(resource, capacity - amounts[number])
             yield f"{name} has {total} {resource}, but its kubelet reserves {reserved} for the system."
+
+
+def unused_requests(state: ClusterState, pod: Pod, found: Sequence[Obstacle]) -> Iterator[str]:
+    """Yield the neighbors that use less than half of their memory request, on the first node where that is the lack."""
+    cluster, running = state.cluster, state.running
+    for obstacle in (each for each in found if each.pods):
+        free = cluster.free(MEMORY).amounts[cluster.number[obstacle.nodes[0]]]
+        unused = {}
+        for other in obstacle.pods:
+            request, usage = other.pod_info.requests.get(MEMORY, 0), state.memory_of_pod(other.namespace, other.name)
+            if usage is not None and 2 * usage < request:
+                unused[other] = request - usage
+        if 0 < pod.pod_info.requests.get(MEMORY, 0) - free <= sum(unused.values()):
+            for other in sorted(unused, key=unused.__getitem__, reverse=True)[:MAX_NAMED]:
+                request = other.pod_info.requests[MEMORY]
+                yield (
+                    f"{other} requests {readable_amount(MEMORY, request)} memory, but uses only "
+                    f"{readable_amount(MEMORY, request - unused[other])} now. "
+                    f"If its peak is low, too, lower the request in {title(running.top_owner(other))}."
+                )
+            return

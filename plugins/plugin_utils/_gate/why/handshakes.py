@@ -64,7 +64,7 @@ def secrets_by_host(ingress: Object, ingress_class: Object) -> dict[str, str]:
     """Return the hosts that need a certificate, each with the name of its Secret or "".
 
     These are the hosts in `tls`, those of the rules that a wildcard there covers, and with the ACME client of the
-    add-on traefik also the others.
+    add-on traefik also the others. A host below `.invalid` never exists (RFC 6761), so it needs none.
     """
     tls = mappings(field_at(ingress, "spec.tls"))
     entries = [(items(entry.get("hosts")), text(entry.get("secretName"))) for entry in tls]
@@ -73,7 +73,7 @@ def secrets_by_host(ingress: Object, ingress_class: Object) -> dict[str, str]:
     for _path, host in fields_at(ingress, "", "spec.rules[].host"):
         if has_acme(ingress_class) or _wildcard(text(host)) in secrets:
             secrets.setdefault(text(host), secrets.get(_wildcard(text(host)), without_hosts))
-    return {host: secret for host, secret in secrets.items() if host}
+    return {host: secret for host, secret in secrets.items() if host and not host.endswith(".invalid")}
 
 
 def hosts_to_check(hosts: Iterable[str]) -> list[str]:

@@ -8,15 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
-from ....module_utils._base.text import plural
 from ....module_utils._kube.api.objects import field_at, mapping, mappings, text
-from ....module_utils._kube.api.selectors import selects
-from ....module_utils._kube.api.workloads import SCALABLE_KINDS
 from ....module_utils._kube.kubelet.statuses import with_message
 from ....module_utils._kube.scheduling.cluster.node_set import node_names
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.framework import CycleState
-from ....module_utils._kube.scheduling.plans.causes import most_relevant_first, unmet_everywhere
+from ....module_utils._kube.scheduling.plans.causes import most_relevant_first, removal_advice, unmet_everywhere
 from ....module_utils._kube.scheduling.plans.cheapest import (
     CORRECTION,
     MOVES,
@@ -36,14 +33,13 @@ from ....module_utils._kube.scheduling.plans.repairs import node_plans
 from ....module_utils._kube.scheduling.plans.room import MAX_MOVES
 from ....module_utils._kube.scheduling.plans.running import RunningCluster
 from ....module_utils._kube.scheduling.results.scheduler import UNKNOWN_PROFILE
-from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
-from ....module_utils._kube.scheduling.scaling.node_kinds import describe, models_for
+from ....module_utils._kube.scheduling.scaling.new_nodes import NodeModels
 from .answers import PENDING, Advice, Entry, title
-from .blockers import broken_nodes_for, oversized, unblocking_rollout
+from .blockers import broken_nodes_for, oversized, unblocking_rollout, unused_requests
 from .claims import unusable_claim
 from .commands import chained, kubectl, move_commands
 from .conditions import node_faults
-from .controllers import wanted_pods
+from .demand import blocking_jobs, fewer_replicas, new_nodes
 from .records import created_at
 from .revisions import is_outdated, with_replacement
 from .schedulers import other_scheduler, scheduler_error, scheduler_message, unready_scheduler
@@ -52,7 +48,6 @@ from .templates import Edit, edit_workload
 
 MAX_PLANS = 3
 MAX_OBSTACLES = 8
-_NEW_NODE = "added-node"
 _ALLOW = "let the pod use other nodes, or ask an administrator to allow that change"
 _AUTOSCALER_EVENTS = ("NotTriggerScaleUp", "TriggeredScaleUp")
 
@@ -115,11 +110,13 @@ def _without_node(state: ClusterState, pod: Pod, cycle: CycleState, found: list[
         fault = next(iter(node_faults(state, broken[0]).values()))
         summary = f"Pending, because {broken[0]}, which could take it, {fault.text}"
         return Entry(PENDING, subject, summary, in_the_way, fault.fix, broken_node=broken[0])
-    if plan := unblocking_rollout(state, pod):
+    if (plan := unblocking_rollout(state, pod)) and not edit_workload(state, pod, plan).verdict.risk:
         summary = "Pending, because its rollout blocks itself: an old pod is in its way, and waits for it"
         return Entry(PENDING, subject, summary, in_the_way, plan.text)
     if cause := unmet_everywhere(cycle):
         return Entry(PENDING, subject, f"Pending, because {cause}", [found[0].text, *oversized(state, pod, cycle)])
+    if jobs := blocking_jobs(state, pod, found):
+        return Entry(PENDING, subject, f"Pending, because {jobs.cause}", in_the_way, jobs.fix)
     details = [obstacle.text for obstacle in found[1:MAX_OBSTACLES]]
     if others := sum(len(obstacle.nodes) for obstacle in found[MAX_OBSTACLES:]):
         details.append(f"{others} more nodes have other causes")
@@ -138,6 +135,7 @@ def explain_pending(state: ClusterState, pod: Pod) -> Entry:
     entry = state.with_events(entry, [*state.events_of(document, *_AUTOSCALER_EVENTS), *state.warnings_of(document)])
     if not found:
         return entry
+    entry = entry.with_details(unused_requests(state, pod, found))
     is_old = is_outdated(state, pod)
     entry = with_replacement(state, pod, entry) if is_old else entry
     return entry if entry.plans else _with_plans(state, pod, entry, found, is_old)
@@ -159,14 +157,16 @@ def _with_plans(state: ClusterState, pod: Pod, entry: Entry, found: list[Obstacl
     if not entry.fix and all(each.kind == NODE_LABEL for each in advice):  # Perhaps no node deserves the label.
         details += _why_no_move(state.running, found, is_complete)
         advice += confirmed(plan for plan in plans if plan.kind == WEAKENING)
-        if new_node := _new_node(state, successor, models):
+        if new_node := new_nodes(state, successor, models):
             advice[MAX_PLANS - 1 :] = [new_node]
     has_good_plan = bool(advice) and advice[0].kind not in (WEAKENING, "new-node")
     shown = [(plan, edit) for plan, edit in dropped if edit.is_rejected or not has_good_plan][:MAX_PLANS]
     details += (f"Not confirmed: {plan.text}, because {edit.verdict.risk}." for plan, edit in shown)
-    fix = entry.fix or ("" if has_good_plan else _fewer_replicas(state, pod, found))
+    fix = entry.fix
+    if not (fix or has_good_plan):
+        fix = fewer_replicas(state, successor, found, any(each.kind == WEAKENING for each in advice))
     if not (fix or advice):
-        fix = _ALLOW if any(edit.is_rejected for _plan, edit in dropped) else _last_resort(found)
+        fix = _ALLOW if any(edit.is_rejected for _plan, edit in dropped) else _last_resort(state.running, found)
     if any(each.kind == ROLLOUT for each in advice):  # That plan is the fix, with its command.
         fix = ""
     return entry._replace(details=details, plans=advice[:MAX_PLANS], fix=fix)
@@ -233,36 +233,12 @@ def _why_no_move(running: RunningCluster, found: list[Obstacle], is_complete: bo
         yield f"Moving up to {MAX_MOVES} pods is not certain to make room{reasons}."
 
 
-def _new_node(state: ClusterState, pod: Pod, models: NodeModels) -> Advice | None:
-    """A new node has the pods of the DaemonSets, too."""
-    if state.running.daemon_node(pod):
-        return None
-    demand = Demand(pod.pod_info, 1, 1)
-    for model in models_for(models, demand)[:MAX_PLANS]:
-        cycle, fit = state.with_objects(list(models.copies(model, [_NEW_NODE]))).fit(pod.pod_info)
-        if fit.feasible & cycle.cluster.with_names([_NEW_NODE]):
-            return Advice("new-node", f"Add {describe(models, model, 1, demand.topology_keys)}.")
-    return None
-
-
-def _fewer_replicas(state: ClusterState, pod: Pod, found: list[Obstacle]) -> str:
-    """Replicas that avoid each other need a node each. The scheduler also enforces the rule of a running pod."""
-    workload, pod_info = state.running.workload_of(pod), pod.pod_info
-    placed = [other for other in state.running.workloads[workload] if other.node_name]
-    avoids_itself = any(selects(term.selector, pod_info.labels) for term in pod_info.anti_affinity)
-    is_in_own_way = any(other in placed for obstacle in found for other in obstacle.pods)
-    if workload[0] not in SCALABLE_KINDS or not (avoids_itself and is_in_own_way):
-        return ""
-    fix = f"run {plural(len(placed), 'replica')}, or make the anti-affinity preferred instead of required"
-    if workload[0] == "Deployment":
-        missing = max(wanted_pods(state.document(*workload)) - len(placed), 0)
-        fix += f"; that rollout needs a maxUnavailable of at least {missing + 1}, since the old pods keep the rule"
-    return fix
-
-
-def _last_resort(found: list[Obstacle]) -> str:
+def _last_resort(running: RunningCluster, found: list[Obstacle]) -> str:
     first = found[0]
-    return f"remove or shrink pods on {first.nodes[0]}, such as {first.pods[0]}" if first.pods else ""
+    if not first.pods:
+        return ""
+    removal = removal_advice({pod: running.top_owner(pod) for pod in first.pods[:1]}, first.nodes[0])
+    return f"remove or shrink pods on {first.nodes[0]}; for example, {removal}"
 
 
 def _capitalized(sentence: str) -> str:

@@ -83,8 +83,8 @@ def _edit(state: ClusterState, pod: Pod, plan: Plan) -> Edit:
     else:
         verdict = confirm_template(running, pod, reference)
     notes = [*_doubts(verdict), _effect(running, reference, verdict)]
-    if owner := next(iter(mappings(field_at(document, "metadata.ownerReferences"))), None):
-        notes[-1] += f"Change {owner.get('kind')} {owner.get('name')}, which manages {title(workload)}."
+    if field_at(document, "metadata.ownerReferences") and (owner := running.top_owner(pod)) != workload:
+        notes[-1] += f"Change {owner[0]} {owner[2]}, which manages {title(workload)}."
         return Edit((), notes, verdict)
     notes[-1] += "Make the same change in its manifest."
     commands = [patch_command(state, kind, namespace, name, operations)]
@@ -104,8 +104,10 @@ def _without_rollout(state: ClusterState, running: RunningCluster, pod: Pod, pla
         spec = mapping(running.document(*workload).get("spec"))
         operations = list(json_patch(spec, _changed_spec(spec, spec, plan.changes), "/spec"))
         return Edit([patch_command(state, kind, namespace, name, operations)], _doubts(verdict), verdict)
-    how = "and create it again" if kind in ("Job", "Pod") else "and apply it"
-    return Edit((), [*_doubts(verdict), f"Change the manifest of {title(workload)}, {how}."], verdict)
+    owner = running.top_owner(pod)
+    how = "and create it again" if owner[0] in ("Job", "Pod") else "and apply it"
+    how += "; only its next Job has the change" if owner[0] == "CronJob" else ""
+    return Edit((), [*_doubts(verdict), f"Change the manifest of {title(owner)}, {how}."], verdict)
 
 
 def _is_of_admission(spec: Object, pod_spec: Object, change: SuggestedChange) -> bool:

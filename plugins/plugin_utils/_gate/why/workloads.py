@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from ....module_utils._kube.api.objects import HOSTNAME
 from ....module_utils._kube.api.workloads import WorkloadKey
+from ....module_utils._kube.scheduling.cluster.owners import ends_by_itself
 from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.plans.outcomes import SearchTooLong
 from ....module_utils._kube.scheduling.plans.running import REPLACING_KINDS
@@ -30,11 +31,11 @@ TOGETHER, SKEWED, IRREPLACEABLE, DRAIN = "together", "skewed", "irreplaceable", 
 def together(state: ClusterState, workload: WorkloadKey) -> Iterator[Entry]:
     """Yield an entry if all of several replicas share a node or a zone, although they could use another one.
 
-    Otherwise, yield one if they are less even than a hard spread constraint allows.
+    Otherwise, yield one if they are less even than a hard spread constraint allows. A job needs no spread.
     """
     pods = [pod for pod in state.running.workloads.get(workload, ()) if pod.node_name]
     own = state.running.evictable(pods[0]) if len(pods) > 1 else None
-    if own is None or own.controller.kind in ("DaemonSet", "Job") or own.controller.node_name:
+    if own is None or own.controller.kind == "DaemonSet" or ends_by_itself(own.document) or own.controller.node_name:
         return
     if state.running.is_rolling_out(workload):
         return

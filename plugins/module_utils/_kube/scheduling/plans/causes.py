@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
+from ...._base.text import plural
+from ...api.workloads import WorkloadKey
 from ..cluster.node import CONTROL_PLANE_KEYS
-from ..cluster.node_set import node_numbers
+from ..cluster.node_set import node_numbers, union
+from ..cluster.pod import Pod
 from ..cluster.volume_binder import reachable_nodes
 from ..framework import CycleState
 from ..results.details import readable_amount, untolerated_taints
@@ -16,6 +19,8 @@ from ..scaling.node_kinds import required_labels
 from .labels import partners_elsewhere
 from .obstacles import Obstacle, listed
 from .repairs import absent_devices
+
+MAX_OBSTACLES = 2
 
 
 def unmet_everywhere(cycle: CycleState) -> str:
@@ -41,15 +46,47 @@ def unmet_everywhere(cycle: CycleState) -> str:
 
 
 def most_relevant_first(cycle: CycleState, found: Sequence[Obstacle]) -> list[Obstacle]:
-    """Lead with the nodes that the pod selects and that reach its volumes. Few pods are meant for the control plane."""
+    """Lead with the nodes that the pod selects and that reach its volumes. Few pods are meant for the control plane.
+
+    A node that would be too small even if it were empty says little, so it follows the others.
+    """
     cluster, wanted = cycle.cluster, cycle.selected_nodes
     for claim in cluster.storage.claims_of(cycle.pod_info):
         if volume := cluster.storage.volumes.get(claim.volume):
             wanted &= reachable_nodes(cluster, volume)
+    too_small = union(cluster.allocatable(name).below(amount) for name, amount in cycle.pod_info.requests.items())
 
-    def rank(obstacle: Obstacle) -> tuple[bool, bool]:
+    def rank(obstacle: Obstacle) -> tuple[bool, bool, bool]:
         nodes = cluster.with_names(obstacle.nodes)
         taints = untolerated_taints(cycle, cluster.number[obstacle.nodes[0]]) if obstacle.nodes else []
-        return not nodes & wanted, any(taint.key in CONTROL_PLANE_KEYS for taint in taints)
+        return not nodes & wanted, any(taint.key in CONTROL_PLANE_KEYS for taint in taints), not nodes & ~too_small
 
     return sorted(found, key=rank)
+
+
+def plain_cause(cycle: CycleState, found: Sequence[Obstacle]) -> str:
+    """Return what `kubectl gate why` leads with: what no node has, or else the nodes that come closest."""
+    if cause := unmet_everywhere(cycle):
+        return f"no node fits, because {cause}"
+    ranked = most_relevant_first(cycle, found)
+    sentences = [f"On {obstacle.text}" for obstacle in ranked[:MAX_OBSTACLES]]
+    if others := sum(len(obstacle.nodes) for obstacle in ranked[MAX_OBSTACLES:]):
+        sentences.append(f"Other causes rule out {plural(others, 'more node')}")
+    return ". ".join(["no node fits", *sentences])
+
+
+def removal_advice(owners: Mapping[Pod, WorkloadKey], node: str) -> str:
+    """Return the advice to take pods off a node. It names their owners, because a deleted pod would come back."""
+    names: dict[str, None] = {}
+    replacing: dict[str, None] = {}
+    for pod, (kind, namespace, name) in owners.items():
+        if kind == "DaemonSet":
+            names[f"{kind} {namespace}/{name}"] = None
+        elif kind == "Node":
+            names[f"the static pod {pod}"] = None
+        else:
+            names[str(pod)] = None
+            if kind != "Pod":
+                replacing[f"{kind} {namespace}/{name}"] = None
+    how = f" (change {listed(replacing)}, because a deleted pod comes back)" if replacing else ""
+    return f"remove {listed(names)} from {node}{how}"

@@ -15,6 +15,7 @@ from ...resources.defaulting import default_pod_spec
 from ..cluster.loader import unassigned_pods
 from ..cluster.node_data import DataKind
 from ..cluster.node_set import NodeSet, first_node, node_count, union
+from ..cluster.owners import owners_of
 from ..cluster.pod import Pod, PodInfo
 from ..cluster.snapshot import Document, namespaced_name
 from ..filtering import FitResult, find_feasible_nodes
@@ -58,6 +59,13 @@ class RunningCluster:
         """Return the topmost known owner of a pod, or the pod itself."""
         own = self.evictable(pod)
         return own.controller.workload if own else ("Pod", pod.namespace, pod.name)
+
+    def top_owner(self, pod: Pod) -> WorkloadKey:
+        """Return the object whose manifest a user edits to change a pod, such as a CronJob or a Rollout."""
+        chain = [("Pod", pod.namespace, pod.name)]
+        while owners := [owner for owner in owners_of(self.document(*chain[-1])) if owner not in chain]:
+            chain.append(owners[0] if self.document(*owners[0]) else owners[-1])
+        return chain[-1]
 
     @cached_property
     def workloads(self) -> dict[WorkloadKey, list[Pod]]:

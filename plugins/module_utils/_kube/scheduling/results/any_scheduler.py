@@ -1,13 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What holds for every scheduler: a pod needs a node that it selects and tolerates, and that has its devices."""
+"""What holds for every scheduler: a pod needs a node that it selects and tolerates, with its devices and its size."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ...resources.resource_names import CPU, MEMORY
 from ..cluster.node_set import NodeSet, node_numbers, node_set, union
 from ..framework import CycleState
 
@@ -39,6 +40,8 @@ def may_fit(wanted: Sequence[Pods], total: int = 0) -> bool:
     placeable, extra = [], total - sum(each.fewest for each in wanted)
     for each, devices in zip(wanted, requests):
         nodes, most = each.cycle.selected_nodes & ~each.cycle.untolerated_nodes, each.most
+        for name in (CPU, MEMORY):  # The kubelet rejects a pod that is larger than its node.
+            nodes &= ~cluster.allocatable(name).below(each.cycle.pod_info.requests.get(name, 0))
         for name, amount in devices.items():
             nodes = node_set(number for number in node_numbers(nodes) if free[name][number] >= amount)
             most = min(most, _slots(free[name], nodes, amount))

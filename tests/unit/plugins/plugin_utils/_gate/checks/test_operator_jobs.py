@@ -270,11 +270,12 @@ def shared(pod):
         (template(nodeSelector={"pool": "none"}), "no"),
         (template(nodeSelector={"kubernetes.io/hostname": "tainted"}), "no"),
         (template(), "unknown"),
-        (template(cpus=100), "unknown"),
+        (template(cpus=100), "no"),
+        (template(cpus=64), "unknown"),
         (shared(template()), "unknown"),
     ],
 )
-def test_only_selectors_taints_and_whole_devices_bind_another_scheduler(kind, pod, outcome):
+def test_only_selectors_taints_sizes_and_whole_devices_bind_another_scheduler(kind, pod, outcome):
     manifest = kind({"spec": {**pod["spec"], "schedulerName": "volcano"}})
     result = check(manifest, [*gpu_nodes(1), gpu_node("tainted", taint="x"), VOLCANO])
 
@@ -291,7 +292,7 @@ def test_another_scheduler_may_pack_the_tasks_of_a_job(small, has_errors):
 def test_another_scheduler_may_preempt_a_lower_priority():
     low = running("low", "g1", "ReplicaSet/low", gpus=8, priority=-5, cpus=1)
 
-    assert [] == problems(volcano(2, template(cpus=100)), [gpu_node("g1"), VOLCANO, low])
+    assert [] == problems(volcano(2, template(cpus=64)), [gpu_node("g1"), VOLCANO, low])
 
 
 TRAINER = custom("example.com/v1", "Trainer", workers=[{"replicas": 8, "template": template()}])

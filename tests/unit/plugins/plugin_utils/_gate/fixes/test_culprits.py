@@ -7,9 +7,17 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.fixes.culprits import MAX_WORKLOADS
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import app, node, pod_of, resource
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.training import GPU, gpu_node, template
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import (
+    PORT,
+    app,
+    node,
+    pod_of,
+    resource,
+)
 
 SMALL = app(4, name="small", kind="ReplicaSet")
 
@@ -65,7 +73,41 @@ def test_without_any_fix_the_pods_that_have_to_go_are_named():
 
     finding = only_finding([agent], [node("n1"), pod_of(holder, 0)])
 
-    assert "remove default/a-0 from n1" == finding.fix
+    assert "use a free host port, or remove DaemonSet default/a from n1" == finding.fix
+
+
+def test_a_removal_for_one_of_several_pending_pods_says_so():
+    holder, agent = (app(name=name, kind="DaemonSet", container=PORT) for name in "ab")
+
+    finding = only_finding([agent], [node("n1"), node("n2"), pod_of(holder, 0), pod_of(holder, 1, "n2")])
+
+    assert (
+        finding.fix
+        == "for the first of its 2 Pending pods, use a free host port, or remove DaemonSet default/a from n1"
+    )
+
+
+@pytest.mark.parametrize("is_released", [False, True])
+def test_a_removal_names_the_owner_of_a_pod_that_would_come_back(is_released):
+    holder = app(name="holder", kind="StatefulSet", container=PORT)
+    release = [holder] if is_released else []
+    cluster = [] if is_released else [holder, pod_of(holder, 0)]
+    agent = app(name="agent", kind="DaemonSet", container=PORT)
+
+    found = run_default(definition=[*release, agent], cluster_objects=[node("n1"), *cluster]).findings
+
+    assert (
+        "use a free host port, or remove default/holder-0 from n1 "
+        "(change StatefulSet default/holder, because a deleted pod comes back)"
+    ) == next(each.fix for each in found if each.rule == "unschedulable")
+
+
+def test_the_nodes_that_are_too_small_even_if_empty_come_last():
+    cluster = [gpu_node("app", 0), gpu_node("gpu", taint=GPU)]
+
+    finding = only_finding([app(pod=template()["spec"])], cluster)
+
+    assert finding.message.startswith("no node fits. On gpu: taint nvidia.com/gpu:NoSchedule. On app: ")
 
 
 def test_a_baseline_still_knows_the_finding_when_other_pods_are_in_the_way(tmp_path):

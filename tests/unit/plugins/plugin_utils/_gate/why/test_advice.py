@@ -168,13 +168,13 @@ def test_a_request_that_fits_only_the_capacity(why):
     ] == first(why, objects, "new-0")["details"]
 
 
-@pytest.mark.parametrize(("avoided", "fix"), [("new", "run 2 replicas, or make"), ("web", "")])
+@pytest.mark.parametrize(("avoided", "fix"), [("new", "run 2 replicas"), ("web", "")])
 def test_replicas_that_avoid_each_other_can_be_fewer(why, avoided, fix):
     term = {"labelSelector": {"matchLabels": {"app": avoided}}, "topologyKey": "kubernetes.io/hostname"}
     affinity = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
     objects = [A, B, *WEB, *workload("new", ["", "a", "b"], affinity=affinity)]
 
-    assert fix == first(why, objects, "new-0")["fix"][:23]
+    assert fix == first(why, objects, "new-0")["fix"]
 
 
 def denying(expression):

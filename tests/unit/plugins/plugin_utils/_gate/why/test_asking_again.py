@@ -122,8 +122,8 @@ def test_replicas_that_avoid_each_other_learn_what_their_rollout_needs(why):
     entry = first(why, [A, B, *workload("web", ["a", "b", ""], **rule("podAntiAffinity", "web"))], "deploy/web")
 
     assert entry["fix"] == (
-        "run 2 replicas, or make the anti-affinity preferred instead of required; that rollout needs a maxUnavailable"
-        " of at least 2, since the old pods keep the rule"
+        "run 2 replicas; or make the anti-affinity preferred instead of required, and set "
+        "spec.strategy.rollingUpdate.maxUnavailable to 2"
     )
 
 

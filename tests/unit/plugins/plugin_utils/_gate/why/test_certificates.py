@@ -141,6 +141,12 @@ def test_a_site_of_the_class_nginx_without_a_certificate_gets_the_recipe(server)
     assert "list the host in an Ingress for certificates.invalid, as in docs/ingress.md" in entry.fix
 
 
+def test_a_host_that_can_never_exist_needs_no_certificate(server):
+    answer = ask([], rules=["certificates.invalid"], acme="true")
+
+    assert ([], False) == (server.names, answer.has_problems)
+
+
 def test_an_ingress_without_a_class_belongs_to_the_default_one(server):
     server.serve(HOST, HOST)
 
@@ -219,6 +225,7 @@ def test_a_secret_with_a_host_that_is_left_stays_unchecked(server):
     [
         (SECRET, {"rules": ["plain.test"]}, [HOST]),
         (SECRET, {"rules": ["plain.test", HOST, "*.test", ""], "acme": "true"}, ["plain.test", HOST]),
+        (SECRET, {"rules": ["certificates.invalid"], "acme": "true"}, [HOST]),
         ([], {"acme": "false"}, []),
         (WILDCARD, {"rules": ["plain.test", HOST]}, [HOST]),
         (SECRET, {"live": False}, []),
