@@ -18,3 +18,4 @@ bugfixes:
   - gate - accepts a mount of the volume ``ray-token``, which KubeRay adds with ``enableK8sTokenAuth``.
   - gate - the proposed ``--pod-template-paths`` has the paths of all objects of a kind, and not only those of the first object.
   - gate - refuses a snapshot that an error has cut short. Only the snapshots that this version saves show that; earlier ones still open.
+  - gate - with a live cluster, reports a wrong key of a ConfigMap or Secret of the cluster, and the change of an immutable one. It keeps no values.

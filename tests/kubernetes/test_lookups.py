@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""With a live cluster, the gate asks whether the ConfigMaps and Secrets of a pod exist, and knows what it rejects."""
+"""With a live cluster, the gate reads the keys of ConfigMaps and Secrets, and knows what it rejects."""
 
 from __future__ import annotations
 
+import base64
 import json
 import subprocess
 import sys
@@ -14,13 +15,15 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.time_zones import TIME_ZONES
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.checks.lookups import with_lookups
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.request import read_request
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token
 from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.test_applying import COMMAND, workload
 from ansible_collections.quorum.kube.tests.kubernetes.test_manifest_edits import node
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import run_default
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import options, run_default
 
 Manifest = dict[str, Any]
 PASSWORD = "battery-staple"
@@ -67,6 +70,68 @@ def test_a_missing_object(plane: ControlPlane, manifests: list[Manifest], expect
 
     assert expected == [each.severity for each in result.findings if each.rule == "configuration-missing"]
     assert PASSWORD not in repr(result)
+
+
+def configuration(kind: str, name: str, value: str = PASSWORD, **fields: Any) -> Manifest:
+    data = {"stringData" if kind == "Secret" else "data": {"password": value}}
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **data, **fields}
+
+
+def problems(plane: ControlPlane, *manifests: Manifest) -> list[tuple[str, str, str, str]]:
+    result = run_default(definition=list(manifests), kubeconfig=str(plane.write_kubeconfig()))
+    return [(each.severity, each.rule, each.field, each.message) for each in result.findings if each.severity != "note"]
+
+
+@pytest.mark.parametrize(("kind", "source"), [("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")])
+def test_a_wrong_key_gets_the_findings_of_an_object_in_the_release(plane: ControlPlane, kind: str, source: str) -> None:
+    stored = configuration(kind, "keys")
+    must(plane.client.create(stored))
+    right, wrong = (
+        workload("Deployment", "web", {}, env=[{"name": "A", "valueFrom": {source: {"name": "keys", "key": key}}}])
+        for key in ("password", "pasword")
+    )
+
+    (found,) = problems(plane, wrong)
+
+    assert ("error", "configuration-key-missing") == found[:2]
+    assert [found] == problems(plane, wrong, stored)
+    assert [] == problems(plane, right)
+    assert [] == problems(plane, wrong, configuration(kind, "keys", data={"pasword": "YQ=="}))
+    assert ["warning"] == [each[0] for each in problems(plane, wrong, job(serviceAccountName="default"))]
+
+
+@pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
+@pytest.mark.parametrize("immutable", [True, False])
+def test_an_update_gets_the_answer_of_the_api_server(plane: ControlPlane, kind: str, immutable: bool) -> None:
+    name = f"frozen-{immutable}".lower()
+    must(plane.client.create(configuration(kind, name, immutable=immutable)))
+
+    for value in (PASSWORD, "another"):
+        manifest = configuration(kind, name, value, immutable=immutable)
+        found = problems(plane, manifest)
+
+        response = plane.client.request(
+            "PUT", f"/api/v1/namespaces/default/{kind.lower()}s/{name}", manifest, dryRun="All"
+        )
+        assert ([] if response.accepted else [("error", "immutable-field")]) == [each[:2] for each in found]
+        assert all(f"{field}: {message}" in response.message for _severity, _rule, field, message in found)
+    assert "error" not in [each[0] for each in problems(plane, configuration(kind, name, "${A}", immutable=immutable))]
+
+
+@pytest.mark.parametrize("immutable", [True, False])
+def test_no_value_of_a_secret_is_kept(plane: ControlPlane, immutable: bool) -> None:
+    secret = configuration("Secret", f"kept-{immutable}".lower(), immutable=immutable)
+    secret["metadata"]["annotations"] = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(secret)}
+    must(plane.client.create(secret))
+    name = secret["metadata"]["name"]
+    request = read_request(options(definition=[web(name)], kubeconfig=str(plane.write_kubeconfig())))
+
+    lookups = with_lookups(request, request.options.cluster.access)[0].lookups
+
+    assert {("ConfigMap", "default", "settings"), ("Secret", "default", name)} == lookups.keys()
+    assert "'password'" in repr(lookups)
+    assert PASSWORD not in repr(lookups)
+    assert base64.b64encode(PASSWORD.encode()).decode() not in repr(lookups)
 
 
 def test_the_reader_role_gets_one_note_and_a_complete_result(plane: ControlPlane) -> None:

@@ -109,10 +109,10 @@ class Client:
         """Return at most `MAX_TEXT` bytes of a log."""
         return self._session.send(Request("GET", _target(path, query), limit=MAX_TEXT)).body.decode(errors="replace")
 
-    def find(self, path: str, accept: str = JSON) -> Any:
+    def find(self, path: str) -> Any:
         """Return a JSON object, or {} if it does not exist."""
         try:
-            return self.get(path, {}, accept)
+            return self.get(path, {})
         except StatusError as error:
             if error.status != HTTPStatus.NOT_FOUND:
                 raise

@@ -123,6 +123,8 @@ def _about_placeholders(
         if finding.object.kind == "Secret" and finding.field.partition("[")[0] in ("", "data", "stringData") and field:
             secrets = [*mapping(value.get("data")).values(), *mapping(value.get("stringData")).values()]
             texts += map(text, [field] if isinstance(field, str) else secrets)
+        elif finding.rule == "immutable-field" and finding.object.kind in ("ConfigMap", "Secret"):
+            texts += (text(each) for name in ("data", "stringData") for each in mapping(value.get(name)).values())
         if match := next(filter(None, map(_PLACEHOLDER.search, texts)), None):
             # The text around a variable in a Secret may be secret, and so may its default.
             found[finding] = re.sub(r"(:?[=-]).*", r"\1…}", match[0]) if finding.object.kind == "Secret" else match[0]

@@ -19,9 +19,9 @@ _TLS_SECRETS = ("spec.tls[].secretName", "spec.listeners[].tls.certificateRefs[]
 
 
 class Lookup(NamedTuple):
-    """Whether a live cluster has an object. If not, `creator` names what may still create it, if anything."""
+    """An object of a live cluster without its values, or None. `creator` names what may still write it, if anything."""
 
-    exists: bool
+    stored: Optional[Object]
     creator: str = ""
 
 

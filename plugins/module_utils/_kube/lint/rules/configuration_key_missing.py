@@ -39,6 +39,7 @@ def check(context: CheckContext) -> Diagnostics:
     if versions:
         for workload in context.workloads:
             yield from _check_workload(workload, versions)
+    yield from _check_live(context, versions)
     yield from _check_cluster(context, versions)
     yield from _check_generated(context, versions)
 
@@ -57,6 +58,22 @@ def _check_workload(workload: Workload, versions: dict[tuple[str, str, str], lis
                     yield diagnostic
         yield from _check_sub_paths(workload, reference, values)
     yield from empty_secrets.values()
+
+
+def _check_live(context: CheckContext, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:
+    """Check the keys of the objects that only the live cluster has. It is no error if the apply may add the key."""
+    by_creator: dict[str, dict[tuple[str, str, str], list[Object]]] = {}
+    for key, lookup in context.lookups.items():
+        if lookup.stored and key not in versions:
+            by_creator.setdefault(lookup.creator, {})[key] = [lookup.stored]
+    for creator, stored in by_creator.items():
+        for workload in context.workloads:
+            for diagnostic in _check_workload(workload, stored):
+                if creator and diagnostic.certainty == IMPOSSIBLE:
+                    message = f"unless {creator} adds the key, {diagnostic.message}"
+                    yield diagnostic._replace(certainty=FRAGILE, message=message)
+                else:
+                    yield diagnostic
 
 
 def _check_generated(context: CheckContext, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:

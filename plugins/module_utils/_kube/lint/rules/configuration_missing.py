@@ -46,7 +46,7 @@ def check(context: CheckContext) -> Diagnostics:
     used = cache(partial(used_objects, context))
     for (kind, namespace, name), uses in users.items():
         lookup, is_generated = context.lookups.get((kind, namespace, name)), (namespace, name) in generated
-        if name in PUBLISHED or context.exists(kind, namespace, name) or (lookup.exists if lookup else is_generated):
+        if name in PUBLISHED or context.exists(kind, namespace, name) or (lookup.stored if lookup else is_generated):
             continue
         other = elsewhere.get((kind, name))
         is_known = lookup or context.is_complete(kind)

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from typing import Optional
+
 from ...api.apply_methods import HOOKS
 from ...api.findings import BLOCKED
 from ...api.objects import field_at, string_map, text
@@ -14,6 +16,7 @@ from ...validation.updates.storage import SIZE, is_expansion
 from ..framework.context import ByName, CheckContext
 from ..framework.objects import InputObject, Object
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.configuration import without_values
 
 ALTERNATIVES = {
     "CustomResourceDefinition": "migrate its resources first; deleting a CRD deletes them all",
@@ -31,11 +34,12 @@ def check(context: CheckContext) -> Diagnostics:
     if not context.snapshot:
         return
     for obj in context.by_identity.values():
-        if not obj.is_built_in or (stored := context.stored(obj)) is None or _is_deleted_first(obj.value):
+        manifest, stored = _versions(context, obj)
+        if stored is None or _is_deleted_first(obj.value):
             continue
         alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")
         # The API server reports some changes twice; its last error is the most specific.
-        errors = {each.changed: each for each in update_rejections(obj.value, stored, context.gates, context.schemas)}
+        errors = {each.changed: each for each in update_rejections(manifest, stored, context.gates, context.schemas)}
         for error, changed, is_certain in errors.values():
             message = error.text.removeprefix(f"{error.field}: ")
             if not is_certain:
@@ -51,6 +55,16 @@ def _is_deleted_first(manifest: Object) -> bool:
     annotations = string_map(field_at(manifest, "metadata.annotations"))
     policies = (annotations.get(f"{hook}-delete-policy") for hook in HOOKS if hook in annotations)
     return any(not policy or "beforehookcreation" in policy.lower().replace("-", "") for policy in policies)
+
+
+def _versions(context: CheckContext, obj: InputObject) -> tuple[Object, Optional[Object]]:
+    """Return the manifest and the stored object. Of a live ConfigMap or Secret, only hashes can be compared."""
+    if not obj.is_built_in:
+        return obj.value, None
+    lookup = context.lookups.get((obj.kind, obj.namespace, obj.name))
+    if lookup and lookup.stored and context.has_valid_types(obj.value, obj.kind):
+        return without_values(obj.value, is_compared=True), lookup.stored
+    return obj.value, context.stored(obj)
 
 
 def _check_expansion(context: CheckContext, claim: InputObject, stored: Object, classes: ByName) -> Diagnostics:

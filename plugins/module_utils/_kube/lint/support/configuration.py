@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+import base64
+import hashlib
+import json
 import re
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from ...api.objects import items, mapping, text
+from ...api.applied_fields import APPLIED_FIELDS, applied_fields
+from ...api.objects import items, mapping, string_map, text
 from ...validation.admission.matching import labels_of
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, indexed
@@ -84,6 +88,34 @@ def configuration_of(context: CheckContext, workload: Workload) -> list[Object]:
     """Return the ConfigMaps and Secrets of the manifests that a workload requires."""
     keys = (("", each.kind, workload.namespace, each.name) for each in required_references(workload))
     return [context.by_identity[key].value for key in keys if key in context.by_identity]
+
+
+def without_values(value: Object, is_compared: bool) -> Object:
+    """Return a ConfigMap or a Secret with its keys, but without its values and annotations.
+
+    If it `is_compared` with another version, a hash stands for each value.
+    """
+    data = {field: string_map(value.get(field)) for field in DATA_FIELDS}
+    if value.get("kind") == "Secret":
+        encoded = {key: base64.b64encode(_bytes(each)).decode() for key, each in data.pop("stringData").items()}
+        data["data"] = {**{key: "".join(each.split()) for key, each in data["data"].items()}, **encoded}
+    result: dict[str, Any] = {
+        name: value[name] for name in ("apiVersion", "immutable", "kind", "type") if name in value
+    }
+    for field, entries in data.items():
+        if entries:
+            result[field] = {key: _hash(each) if is_compared else "" for key, each in entries.items()}
+    applied = applied_fields(value)
+    result["metadata"] = {} if applied is None else {"annotations": {APPLIED_FIELDS: json.dumps(applied)}}
+    return result
+
+
+def _hash(value: str) -> str:
+    return hashlib.sha256(_bytes(value)).hexdigest()
+
+
+def _bytes(value: str) -> bytes:
+    return value.encode(errors="replace")
 
 
 def _references(

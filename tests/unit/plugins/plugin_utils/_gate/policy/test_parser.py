@@ -127,7 +127,7 @@ PROBLEMS: dict[str, tuple[Any, list[str]]] = {
         [
             (
                 "policy: 3 (expected a mapping with some of extends, findings, longest_waiver_days, "
-                "policy_test, rules, unwaivable, version)"
+                "policy_test, rules, unchecked_kinds, unwaivable, version)"
             )
         ],
     ),

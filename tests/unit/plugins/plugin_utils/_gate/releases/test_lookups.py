@@ -36,13 +36,12 @@ class Client:
     def __init__(self, statuses):
         self.statuses, self.asked = statuses, []
 
-    def find(self, path, accept):
-        assert "as=PartialObjectMetadata" in accept
+    def find(self, path):
         self.asked.append(path.removeprefix("/api/v1/namespaces/").replace("/secrets/", "/"))
         status = self.statuses.get(self.asked[-1], 404)
         if status not in (200, 404):
             raise StatusError(status, "refused")
-        return {"metadata": {}} if status == 200 else {}
+        return SECRET if status == 200 else {}
 
 
 def user(name, *secrets):
@@ -89,8 +88,11 @@ def test_each_release_is_looked_up_in_its_own_namespace(check):
     assert ([("warning", "b")], ["default/db", "shop/db"]) == (outline(findings), asked)
 
 
-def test_a_release_with_its_own_secret_needs_no_request(check):
-    assert ([], []) == check([user("a", "db"), SECRET], [user("b")])
+@pytest.mark.parametrize(("immutable", "expected"), [(False, []), (True, [("note", "a")])])
+def test_an_own_secret_that_may_not_be_read_gets_a_note_only_if_it_is_immutable(check, immutable, expected):
+    findings, asked = check([user("a", "db"), {**SECRET, "immutable": immutable}], [user("b")], {"default/db": 403})
+
+    assert (expected, ["default/db"]) == (outline(findings), asked)
 
 
 @pytest.mark.parametrize(
