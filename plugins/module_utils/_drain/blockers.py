@@ -68,6 +68,8 @@ def _remedy(budget: Budget, pod: Object) -> tuple[str, bool]:
         return "its operator to allow the eviction before the drain times out; read the operator's log", False
     if budget.has_failed:
         return "one allowed disruption; use minAvailable with an integer, or remove the budget", True
+    if not is_ready(pod):
+        return "a ready pod, or unhealthyPodEvictionPolicy: AlwaysAllow in the budget", budget.never_allows
     if budget.never_allows:
         return "one allowed disruption; add a replica or relax the budget", True
     return "one allowed disruption; check that its pods can run on other nodes", False

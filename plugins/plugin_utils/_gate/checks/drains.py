@@ -11,7 +11,7 @@ from functools import partial
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._kube.api.findings import BLOCKED, FRAGILE, NOTE, Finding, Subject
-from ....module_utils._kube.api.workloads import WorkloadKey
+from ....module_utils._kube.api.workloads import SCALABLE_KINDS, WorkloadKey
 from ....module_utils._kube.lint.rules.loss_not_survived import SUCCESSOR_FIXES
 from ....module_utils._kube.results.gate import DrainSummary, GateResult
 from ....module_utils._kube.scheduling.plans.autoscaled import lowered_maxima
@@ -173,9 +173,16 @@ def _budget_problem(pod: AffectedPod) -> tuple[str, str]:
     cause = budget.objection(healthy)
     if budget.expected <= 0:
         return cause, "use minAvailable with an integer, or remove the budget"
-    if budget.never_allows:
-        return cause, "relax the budget, for example to maxUnavailable: 1"
-    return cause, "repair the pods that are not ready, make room for those that are Pending, or relax the budget"
+    if not pod.is_ready:
+        return cause, "set unhealthyPodEvictionPolicy: AlwaysAllow in the budget, so that an unready pod can be evicted"
+    repair = "repair the pods that are not ready, make room for those that are Pending"
+    if not budget.never_allows:
+        return cause, f"{repair}, or relax the budget"
+    if healthy < budget.expected:
+        return cause, f"{repair}, and relax the budget"
+    if pod.workload[0] not in SCALABLE_KINDS:  # maxUnavailable needs an owner that has a number of replicas.
+        return cause, f"relax the budget, for example to minAvailable: {healthy - 1}"
+    return cause, "relax the budget, for example to maxUnavailable: 1"
 
 
 def _pending_fix(pod: AffectedPod, is_uncordoned: bool) -> str:

@@ -66,6 +66,7 @@ class AffectedPod(NamedTuple):
     preemptor: str = ""
     volumes: tuple[str, ...] = ()  # the PersistentVolumes that only cordoned nodes can reach
     budgets: tuple[tuple[Budget, int], ...] = ()  # those that block it, each with its number of healthy pods
+    is_ready: bool = True  # set together with `budgets`
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `drain.affected`, without its nodes."""
@@ -277,7 +278,8 @@ class _Rehearsal:
             return self._entry(Outcome.UNREACHABLE, pod, Fate(Reason.NODE_DELETION))
         own = self._of(pod)
         budgets = tuple((budget, self._queue.healthy(budget)) for budget in own.budgets)
-        return self._entry(Outcome.HELD if own.awaits_operator else Outcome.BLOCKED, pod)._replace(budgets=budgets)
+        outcome = Outcome.HELD if own.awaits_operator else Outcome.BLOCKED
+        return self._entry(outcome, pod)._replace(budgets=budgets, is_ready=pod.ready)
 
     def _cordon(self, nodes: NodeSet) -> None:
         self._away = nodes

@@ -193,3 +193,9 @@ def test_the_annotations_of_a_drain_mean_nothing_on_a_pod():
     _header, kept = drain_snapshot([forged, kube_object("Secret", "a")])
 
     assert ("Pending", False) == (kept["status"]["phase"], "taints" in kept["spec"])
+
+
+def test_an_unready_pod_needs_the_policy_for_unhealthy_pods():
+    (blocker,) = blockers([pod(ready=False)], [budget(healthy=0)])
+
+    assert "a ready pod, or unhealthyPodEvictionPolicy: AlwaysAllow in the budget" == blocker.expected

@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import (
     HOSTNAME,
     app,
+    pod_of,
     resource,
 )
 
@@ -121,3 +122,34 @@ def test_more_replicas_are_advised_only_if_they_outlast_the_loss(prefers_two, fi
     web = app(2, pod={"affinity": {"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": preferred}}})
 
     assert [fix] == fixes("replicas-not-spread", [web], workers(3), survive=2)
+
+
+def drain_fix(web, waiting, **spec):
+    budget = resource(
+        "policy/v1", "PodDisruptionBudget", "web", spec={"selector": {"matchLabels": {"app": "web"}}, **spec}
+    )
+    pods = [pod_of(web, number, f"n{number + 1}", reason) for number, reason in enumerate(waiting)]
+    return "".join(fixes("drain-blocked", None, [*workers(2), web, *pods, budget], drain=["n1"]))
+
+
+@pytest.mark.parametrize(
+    ("kind", "waiting", "before", "after"),
+    [
+        ("StatefulSet", ["Error", "Error"], {"minAvailable": 1}, {"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
+        ("StatefulSet", ["Error", ""], {"minAvailable": 2}, {"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
+        ("StatefulSet", ["", ""], {"maxUnavailable": 0}, {"maxUnavailable": 1}),
+        ("Job", ["", ""], {"minAvailable": 2}, {"minAvailable": 1}),
+    ],
+)
+def test_the_advised_budget_lets_the_drain_finish(kind, waiting, before, after):
+    web, ((name, value),) = app(2, kind=kind), after.items()
+
+    assert f"{name}: {value}" in drain_fix(web, waiting, **before)
+    assert "" == drain_fix(web, waiting, **{**before, **after})
+
+
+def test_no_value_is_advised_for_a_budget_that_an_unready_pod_would_use_up():
+    web = app(2, kind="StatefulSet")
+
+    assert drain_fix(web, ["", "Error"], maxUnavailable=0).endswith("are Pending, and relax the budget")
+    assert drain_fix(web, ["", "Error"], maxUnavailable=1).startswith("repair the pods that are not ready")
