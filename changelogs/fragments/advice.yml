@@ -13,3 +13,5 @@ bugfixes:
   - gate - ``why`` accepts a training job whose pods share a node, and reports two jobs that block each other.
   - gate - rejects a pod of another scheduler, such as Volcano, that is larger than each node, unless an autoscaler can add a larger node.
   - gate - ``why`` and the playbook ``status`` expect no certificate for a host that ends in ``.invalid``.
+  - gate - advises ``unhealthyPodEvictionPolicy`` if an unready pod blocks a drain, as the playbooks now do. It names ``maxUnavailable`` only if that helps.
+  - gate - ``loss-not-survived`` names its cause in the plain words of ``unschedulable``. ``-v`` and the JSON report keep the scheduler's message.

@@ -302,4 +302,4 @@ def to_finding(rule: Rule, diagnostic: Diagnostic) -> Finding:
     subject = (target.owner if isinstance(target, Workload) else target).subject
     message = f"{rule.id}: {message}" if rule.group else message
     finding = Finding.from_certainty(rule.group or rule.id, certainty, subject, message, fix, field, note=note)
-    return finding._replace(skipped=diagnostic.skipped) if diagnostic.skipped else finding
+    return finding._replace(skipped=diagnostic.skipped, scheduler_message=diagnostic.scheduler_message)

@@ -21,6 +21,7 @@ from ..scheduling.cluster.pod import Pod, PodInfo
 from ..scheduling.cluster.snapshot import Snapshot, in_namespace
 from ..scheduling.cluster.updates import Updates
 from ..scheduling.framework import Profile
+from ..scheduling.plans.causes import cause_after_loss
 from ..scheduling.plans.headroom import Headroom
 from ..scheduling.results.any_scheduler import Pods, may_fit
 from ..scheduling.results.details import NodeDetails, details_by_node, resizing_pods
@@ -236,6 +237,8 @@ def release_report(request: ScheduleRequest, rejected: Optional[Mapping[Workload
     changed = {key for (key, _path), forecast in forecasts.items() if forecast.rolls_out}
     release.owners.rejected = {key: message for key, message in (rejected or {}).items() if key not in changed}
     losses = partial(simulate_losses, scheduler, release.owners, removed=options.removed, progress=options.progress)
+    if options.suggests:
+        losses = partial(losses, explain=cause_after_loss)
     if not workloads:
         losses = partial(losses, bound=Headroom(scheduler, release.owners).risk)
     if options.survive is not None:

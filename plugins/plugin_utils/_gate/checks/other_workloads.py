@@ -14,7 +14,13 @@ from ....module_utils._kube.api.findings import FRAGILE, NOTE, Finding, Subject
 from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.lint.framework.context import CheckContext
 from ....module_utils._kube.lint.framework.objects import InputObject
-from ....module_utils._kube.lint.rules.loss_not_survived import STORAGE_FIX, SUCCESSOR_FIXES, lacks_volume, plight
+from ....module_utils._kube.lint.rules.loss_not_survived import (
+    STORAGE_FIX,
+    SUCCESSOR_FIXES,
+    lacks_volume,
+    plight,
+    wording,
+)
 from ....module_utils._kube.scheduling.cluster.snapshot import in_namespace
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from ..policy.model import BLOCKS_OTHERS
@@ -87,14 +93,16 @@ def stranded_workload_findings(survival: Iterable[Survival], has_manifests: bool
         titles = list(dict.fromkeys(f"{pod.kind} {pod.namespace}/{pod.name}" for pod in pods))
         more = f" and {len(titles) - MAX_NAMED} more" if len(titles) > MAX_NAMED else ""
         stranded = f"{plural(len(pods), 'pod')} of {', '.join(titles[:MAX_NAMED])}{more}"
-        cause = f"{pods[0].pod}: {pods[0].message}" if titles[1:] else pods[0].message
+        cause, original = wording(pods[0])
+        cause = f"{pods[0].pod}: {cause}" if titles[1:] else cause
         message = f"losing {' and '.join(loss.lost)} leaves {stranded} {plight(pods)}: {cause}"
         fix = "add capacity on other nodes that these pods can use, or relax their scheduling constraints"
         if lacks_volume(pods[0].message):
             fix = STORAGE_FIX
         fix = SUCCESSOR_FIXES.get(pods[0].reason, fix)
         subject = Subject("Node", "v1", "", loss.lost_nodes[0])
-        yield Finding.from_certainty("loss-not-survived", FRAGILE, subject, message, fix, note=has_manifests)
+        finding = Finding.from_certainty("loss-not-survived", FRAGILE, subject, message, fix, note=has_manifests)
+        yield finding._replace(scheduler_message=original)
 
 
 def unknown_loss_findings(survival: Iterable[Survival]) -> Iterator[Finding]:

@@ -30,6 +30,7 @@ class Diagnostic(NamedTuple):
     value: Any = None  # The offending value, for the object's `warnings`.
     finding_only: bool = False  # Omit it from `warnings`.
     skipped: Optional[Skipped] = None
+    scheduler_message: str = ""  # set if `message` has a plainer cause in its place
 
 
 Diagnostics = Iterator[Diagnostic]

@@ -12,7 +12,7 @@ from ...api.findings import FRAGILE
 from ...api.workloads import WorkloadKey
 from ...scheduling.plugins.volume_binding import REASON_AFFINITY, REASON_AFFINITY_1_32, REASON_BIND
 from ...scheduling.simulation.successors import PodFate, Reason
-from ...scheduling.simulation.survival import Survival
+from ...scheduling.simulation.survival import UNLUCKY, Survival
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -38,16 +38,22 @@ def check(context: CheckContext) -> Diagnostics:
             worst, pods = max(by_loss.items(), key=lambda item: len(item[1]))
             lost = " and ".join(context.survival[worst].lost)
             total = f" ({len(by_loss)} of {len(context.survival)} scenarios fail)" if len(by_loss) > 1 else ""
-            message = f"losing {lost} leaves {plural(len(pods), 'pod')} {plight(pods)}{total}: {pods[0].message}"
+            cause, original = wording(pods[0])
+            message = f"losing {lost} leaves {plural(len(pods), 'pod')} {plight(pods)}{total}: {cause}"
             fix = SUCCESSOR_FIXES.get(pods[0].reason) or _fix(
                 context, workload, context.survival[worst], pods[0].message
             )
-            yield Diagnostic(workload, FRAGILE, "", message, fix)
+            yield Diagnostic(workload, FRAGILE, "", message, fix, scheduler_message=original)
 
 
 def plight(pods: Sequence[PodFate]) -> str:
     """Return what a loss leaves these pods."""
     return "unschedulable" if all(pod.reason is Reason.UNSCHEDULABLE for pod in pods) else "without a successor"
+
+
+def wording(pod: PodFate) -> tuple[str, str]:
+    """Return why a pod does not return, and the scheduler's own sentence if that is another one."""
+    return (pod.cause, pod.message.removeprefix(UNLUCKY)) if pod.cause else (pod.message, "")
 
 
 def lacks_volume(reason: str) -> bool:

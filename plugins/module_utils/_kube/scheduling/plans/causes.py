@@ -10,17 +10,19 @@ from collections.abc import Mapping, Sequence
 from ...._base.text import plural
 from ...api.workloads import WorkloadKey
 from ..cluster.node import CONTROL_PLANE_KEYS
-from ..cluster.node_set import node_numbers, union
+from ..cluster.node_set import first_numbers, node_count, node_numbers, node_set, union
 from ..cluster.pod import Pod
 from ..cluster.volume_binder import reachable_nodes
 from ..framework import CycleState
 from ..results.details import readable_amount, untolerated_taints
+from ..results.scheduler import SchedulingResult
 from ..scaling.node_kinds import required_labels
 from .labels import partners_elsewhere
-from .obstacles import Obstacle, listed
+from .obstacles import Obstacle, listed, obstacles
 from .repairs import absent_devices
 
 MAX_OBSTACLES = 2
+MAX_EXAMINED = 20  # nodes of each sort, since each node of a large cluster has its own loss to explain
 
 
 def unmet_everywhere(cycle: CycleState) -> str:
@@ -64,15 +66,30 @@ def most_relevant_first(cycle: CycleState, found: Sequence[Obstacle]) -> list[Ob
     return sorted(found, key=rank)
 
 
-def plain_cause(cycle: CycleState, found: Sequence[Obstacle]) -> str:
+def plain_cause(cycle: CycleState, found: Sequence[Obstacle], unexamined: int = 0) -> str:
     """Return what `kubectl gate why` leads with: what no node has, or else the nodes that come closest."""
     if cause := unmet_everywhere(cycle):
         return f"no node fits, because {cause}"
     ranked = most_relevant_first(cycle, found)
     sentences = [f"On {obstacle.text}" for obstacle in ranked[:MAX_OBSTACLES]]
-    if others := sum(len(obstacle.nodes) for obstacle in ranked[MAX_OBSTACLES:]):
+    if others := unexamined + sum(len(obstacle.nodes) for obstacle in ranked[MAX_OBSTACLES:]):
         sentences.append(f"Other causes rule out {plural(others, 'more node')}")
     return ". ".join(["no node fits", *sentences])
+
+
+def cause_after_loss(result: SchedulingResult) -> str:
+    """Return `plain_cause` for the nodes that remain, or "" if the scheduler has examined none of them."""
+    cycle, fit = result.cycle, result.fit
+    remaining = union(status.nodes for _plugin, status in fit.failures) & ~cycle.cluster.lost
+    sorts = (remaining & fit.resolvable, remaining & cycle.selected_nodes, remaining)
+    examined = node_set(number for nodes in sorts for number in first_numbers(nodes, 0, MAX_EXAMINED))
+    if not examined or cycle.pod_info.scheduling_gates:
+        return ""
+    failures = [
+        (plugin, status._replace(nodes=status.nodes & examined, resolvable=status.resolvable & examined))
+        for plugin, status in fit.failures
+    ]
+    return plain_cause(cycle, obstacles(cycle, fit._replace(failures=failures)), node_count(remaining & ~examined))
 
 
 def removal_advice(owners: Mapping[Pod, WorkloadKey], node: str) -> str:

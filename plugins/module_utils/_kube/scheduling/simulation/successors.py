@@ -75,6 +75,7 @@ class PodFate(NamedTuple):
     reason: Reason
     message: str
     template: Optional[PodTemplateRef] = None
+    cause: str = ""  # set if `message` is the scheduler's, and there are plainer words
 
     @property
     def workload(self) -> WorkloadKey:
@@ -89,7 +90,7 @@ class PodFate(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `fates` or `unplaced`."""
-        return {**dict(zip(self._fields[:-1], self)), "reason": self.reason.value}
+        return {**dict(zip(self._fields[:-2], self)), "reason": self.reason.value}
 
 
 class Owner(NamedTuple):

@@ -20,7 +20,7 @@ from typing import Any, NamedTuple, Optional
 from ...._base.errors import InputError, Problem
 from ...api.workloads import WorkloadKey
 from ..cluster.node_set import NodeSet, node_names, node_numbers
-from ..cluster.pod import Pod
+from ..cluster.pod import Pod, PodInfo
 from ..cluster.volume_binder import finish_provisioning
 from ..results.scheduler import Scheduler, SchedulingResult
 from .orders import other_orders
@@ -38,6 +38,8 @@ _UNPLACED = (
 )
 _KEPT_OUT = Fate(Reason.NODE_DELETION, "a pod that cannot stop keeps its successor from running")
 UNLUCKY = "if the pods restart in an unlucky order, "
+Explain = Callable[[SchedulingResult], str]
+"""Returns the plain cause for a pod without a node."""
 
 
 class Risk(NamedTuple):
@@ -108,7 +110,7 @@ class Aftermath(NamedTuple):
         queue, fate = self.queue, Fate(Reason.UNSCHEDULABLE)
         return [queue.owners.describe(pod, fate) for pod in queue.successors.values() if pod in queue.pending]
 
-    def fates(self) -> list[PodFate]:
+    def fates(self, explain: Optional[Explain] = None) -> list[PodFate]:
         """Return what has become of each pod, unless it simply runs on another node."""
         queue, owners = self.queue, self.queue.owners
         found: list[tuple[Pod, Optional[Fate]]] = [*queue.stranded().items(), *queue.ended.items(), *self.late.items()]
@@ -116,7 +118,15 @@ class Aftermath(NamedTuple):
             pod, unknown = result.replica.pod, doubt(result)
             found.append((pod, unknown and unknown._replace(message=f"unknown without {unknown.message}")))
             found.append((pod, owners.left_data(pod)))
-        return [owners.describe(pod, fate) for pod, fate in found if fate and fate.reason not in UNEVENTFUL]
+        fates, causes = [], dict[PodInfo, str]()
+        for pod, fate in found:
+            if fate and fate.reason not in UNEVENTFUL:
+                fates.append(owners.describe(pod, fate))
+                if explain and fate.reason is Reason.UNSCHEDULABLE:
+                    if pod.pod_info not in causes:
+                        causes[pod.pod_info] = explain(queue.attempt(pod))
+                    fates[-1] = fates[-1]._replace(cause=causes[pod.pod_info])
+        return fates
 
 
 @contextmanager
@@ -162,7 +172,9 @@ def settled(scheduler: Scheduler, owners: Owners, removed: NodeSet = 0) -> Itera
             yield aftermath
 
 
-def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[str], risk: Risk) -> Survival:
+def simulate_loss(
+    scheduler: Scheduler, owners: Owners, key: str, domains: list[str], risk: Risk, explain: Optional[Explain] = None
+) -> Survival:
     """Return what the loss of the nodes with these values of a label does. The cluster is unchanged afterward."""
     cluster = scheduler.cluster
     lost = cluster.with_values(key, domains) & ~cluster.deleted
@@ -170,17 +182,19 @@ def simulate_loss(scheduler: Scheduler, owners: Owners, key: str, domains: list[
     if risk.is_none and not risk.may_wait:
         return Survival(domains, names, *_without_simulation(scheduler, owners, lost))
     with without_nodes(Queue(scheduler, owners), lost) as after:
-        fates, by_order = after.fates(), [after.pending]
+        fates, by_order = after.fates(explain), [after.pending]
         orders = list(other_orders(after.queue, after.results, risk.contested))
     unlucky: list[PodFate] = []
     for order in orders:
         with without_nodes(Queue(scheduler, owners, order=order), lost) as other:
             by_order.append(other.pending)
             if by_order[-1] and not unlucky:
-                unlucky = other.fates()
+                unlucky = other.fates(explain)
     if any(by_order) and not all(by_order):  # The first order follows the names, so prefer the result of another one.
         fates = [
-            pod._replace(message=UNLUCKY + pod.message) if pod.reason is Reason.UNSCHEDULABLE else pod
+            pod._replace(message=UNLUCKY + pod.message, cause=pod.cause and UNLUCKY + pod.cause)
+            if pod.reason is Reason.UNSCHEDULABLE
+            else pod
             for pod in unlucky or fates
         ]
     return Survival(domains, names, after.displaced, _unplaced(fates), fates, by_order)
@@ -216,6 +230,7 @@ def simulate_losses(
     removed: Collection[str] = (),
     bound: Callable[[NodeSet], Risk] = lambda _lost: ANY_RISK,
     progress: Callable[[str], None] = silent,
+    explain: Optional[Explain] = None,
 ) -> list[Survival]:
     """Delete some nodes, then try every loss of `count` domains of a label. Raise InputError for a bad count.
 
@@ -235,13 +250,13 @@ def simulate_losses(
     with cluster.dry_run():
         finish_provisioning(cluster)
         with settled(scheduler, owners, gone) as of_dead_nodes:
-            fates, dead = of_dead_nodes.fates(), set(node_names(cluster.unreachable, cluster.names))
+            fates, dead = of_dead_nodes.fates(explain), set(node_names(cluster.unreachable, cluster.names))
             with without_nodes(Queue(scheduler, owners), gone, deleted=True):
                 losses = []
                 for number, lost in enumerate(combinations(domains, count), start=1):
                     progress(f"simulating failure {number} of {comb(len(domains), count)}")
                     risk = bound(cluster.with_values(key, lost) & ~cluster.deleted)
-                    losses.append(simulate_loss(scheduler, owners, key, list(lost), risk))
+                    losses.append(simulate_loss(scheduler, owners, key, list(lost), risk, explain))
     return [
         loss._replace(unplaced=_unplaced(fates) + loss.unplaced, fates=[*fates, *loss.fates])
         if dead.intersection(loss.lost_nodes)

@@ -143,3 +143,23 @@ def test_an_exported_workload_and_its_pods_count_once():
     pod["metadata"]["ownerReferences"][0].update(apiVersion="apps/v1", uid="1")
 
     assert [] == run_default(definition=[workload, pod], cluster_objects=[node("n1")]).findings
+
+
+@pytest.mark.parametrize("is_released", [False, True])
+def test_a_loss_has_the_plain_cause_without_the_lost_node(is_released):
+    web = app(2, "3", kind="ReplicaSet")
+    running = [] if is_released else [web, pod_of(web, 0, "n1"), pod_of(web, 1, "n2")]
+    release = [web] if is_released else [resource("v1", "ConfigMap", "settings")]
+
+    finding = run_default(definition=release, cluster_objects=[node("n1"), node("n2"), *running], survive=1).findings[0]
+
+    assert finding.message.endswith(": no node fits. On n2: 2 cpu short, held by default/web-1 (3)")
+    assert finding.scheduler_message.startswith("0/2 nodes are available: 1 Insufficient cpu")
+
+
+def test_the_cause_of_a_loss_counts_the_nodes_that_it_has_not_examined():
+    cluster = [node(f"n{number}") for number in range(30)]
+
+    finding = only_finding([app(30, "3", kind="ReplicaSet")], cluster, survive=1)
+
+    assert finding.message.endswith("Other causes rule out 27 more nodes")
