@@ -508,8 +508,8 @@ def test_a_release_that_needs_no_dead_node_is_accepted(strategy, changes):
     assert [] == beside_a_dead_node(workload("web", "ab"), strategy, changes=changes)
 
 
-@pytest.mark.parametrize(("replicas", "errors"), [(1, 0), (2, 1)])
-def test_an_unchanged_stateful_set_can_be_scaled_below_its_pod_on_a_dead_node(replicas, errors):
+@pytest.mark.parametrize(("replicas", "errors"), [(1, 0), (2, 0), (3, 1)])
+def test_an_unchanged_stateful_set_waits_for_its_pod_on_a_dead_node_only_to_scale_up(replicas, errors):
     stored, first, second = workload("web", "ba", kind="StatefulSet")
 
     assert errors == len(beside_a_dead_node([stored, second, first], {"replicas": replicas}, changes=False))

@@ -235,14 +235,14 @@ def test_replicas_are_placed_in_turn_and_reported_once():
 
 
 @pytest.mark.parametrize("version", ["1.33", "1.37"])  # Only the message of 1.37 mentions the preemption.
-def test_a_pod_that_preempts_others_is_a_warning(version):
+def test_a_pod_that_preempts_a_bare_pod_is_an_error(version):
     low = {**pod("low"), "spec": {**pod("low")["spec"], "nodeName": "n", "priority": 0}}
     low["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "1900m"
     high = pod("high", priorityClassName="system-cluster-critical")
 
     result = check(high, cluster_objects=[NODE, low], kubernetes_version=version)
 
-    assert [("warning", "preempts", "high")] == rules(result)
+    assert [("error", "preempts", "high")] == rules(result)
 
 
 def test_a_float_without_fraction_is_the_number_that_it_is_everywhere():

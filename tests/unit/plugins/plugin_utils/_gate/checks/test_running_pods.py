@@ -214,7 +214,7 @@ VARIANTS = {
     "one victim for two pods": (
         [app(2, "3", pod=CRITICAL)],
         [node("n1"), *pods_of(old(1, "3", "low"))],
-        ["error unschedulable", "warning preempts"],
+        ["error preempts", "error unschedulable"],
     ),
     "a surge pod preempts": (
         [app(1, "2", pod=CRITICAL)],

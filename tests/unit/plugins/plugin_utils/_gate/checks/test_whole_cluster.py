@@ -19,7 +19,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updat
 )
 
 DB = app(2, name="db")
-RUNNING = [node("n1"), DB, pod_of(DB, 0), pod_of(DB, 1)]
+N1 = {**node("n1"), "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}}}
+RUNNING = [N1, DB, pod_of(DB, 0), pod_of(DB, 1)]
 HIGH = resource("scheduling.k8s.io/v1", "PriorityClass", "high", value=10)
 TERM = {"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": "web"}}}
 PREFERRED = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": TERM}]}
