@@ -124,7 +124,7 @@ def test_a_cluster_opens_with_its_capacity(chromium: Browser, page: Page, size: 
     assert ["node-1", "node-4"] == texts(chromium, ".node h3")[:2]
     assert chromium.value("document.querySelector('.node h3').getBoundingClientRect().bottom") < height
     assert ["50%", "62%", "shop/db stays down", "no: a local volume"] == texts(
-        chromium, ".node:first-child :is(.usage b, .answer span)"
+        chromium, ".endangered .node:first-child :is(.usage b, .answer span)"
     )
     assert 10 == len(texts(chromium, ".node .meter"))
     actual = chromium.value(READABLE)

@@ -1,5 +1,6 @@
 // The Capacity tab: each node with its requests, what its loss means, and whether it can be removed. The endangered nodes come first.
 const capacity = data.capacity;
+const MAX_ENDANGERED = 5; // above the summary
 const shownNodes = () => capacity.nodes.filter((node) => `${node.name} ${node.domain}`.toLowerCase().includes(selected.words));
 
 function capacityOverview() {
@@ -26,18 +27,26 @@ function usage(label, percent, amount = `${percent}%`) {
 }
 
 function buildCapacity(panel) {
+  const endangered = make("div", { class: "rows endangered" });
   const list = make("div", { class: "rows" });
   const row = (node) => make("article", { class: "row node", tabindex: "-1" },
     make("h3", {}, node.name, capacity.unit === "node" ? null : make("small", { class: "dim" }, ` ${node.domain}`)),
     usages(node),
     node.answers.map(([answer, style], index) => make("div", { class: `answer ${style}` }, make("small", { class: "dim" }, capacity.headings[index]), make("span", {}, answer))));
   panel.append(
+    endangered,
     ...capacity.summary.map((sentence) => make("p", { class: "sentence" }, sentence)),
     capacity.command ? make("pre", {}, make("code", {}, capacity.command)) : "",
     make("p", { class: "lead" }, "The bars show what pods request, not what they use. Each \u201cyes\u201d holds if only that node is removed."),
     list);
   onFilter(() => {
+    const shown = shownNodes();
+    const worst = shown.filter((node) => node.answers[0][1] === "error").slice(0, MAX_ENDANGERED);
+    const others = shown.filter((node) => !worst.includes(node));
+    endangered.replaceChildren(...worst.map(row));
+    endangered.hidden = !worst.length;
     list.replaceChildren();
-    paginate(shownNodes(), row, 100, list);
+    list.hidden = worst.length > 0 && !others.length;
+    paginate(others, row, 100, list);
   });
 }
