@@ -11,6 +11,7 @@ minor_changes:
     gate - a row of the capacity table groups the workloads by what happens to them, the worst first. The closing line
     describes the worst single failure, the last column is called ``removable?``, and the HTML page starts with the
     endangered nodes.
+  - gate - for a large cluster, the gate tries fewer fixes, so that it reports a rejected release sooner.
   - gate - ``kubectl gate`` shows its progress on a terminal when simulations take more than two seconds.
 bugfixes:
   - >-

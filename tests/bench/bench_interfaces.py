@@ -36,8 +36,11 @@ MOST_RATIO = {
     ("schedule_info, each", 50): 1.8,
     ("schedule_info, sequence", 250): 4.2,
     ("manifest, gated", 250): 2.5,
-    ("drain of all nodes", 250): 4,
-    ("drain of all nodes", 500): 4,
+    ("drain of all nodes", 250): 3,
+    ("drain of all nodes", 500): 3,
+    ("a rejected release", 5): 3,
+    ("a rejected release", 50): 3,
+    ("a rejected release", 250): 3.5,
     (MANY, 2): 16,
 }
 MOST_MEGABYTES = {("schedule_info, sequence", 250): 5, ("manifest, gated", 250): 5}

@@ -34,8 +34,8 @@ from .outages import Services
 _UNLABELED = "not checked: it lacks the label"
 MIN_CHECKED = 10  # the emptiest workers
 # In simulated pods. Beyond the first limit, only the `MIN_CHECKED` get an answer, unless the user asks for all.
-USUAL_EFFORT, MAX_EFFORT = 4_000, 150_000
-TOGETHER_EFFORT = 3_000  # for the search for nodes that can be removed together
+USUAL_EFFORT, MAX_EFFORT = 6_000, 150_000
+TOGETHER_EFFORT = 2_500  # for the search for nodes that can be removed together
 
 
 class _Loss(NamedTuple):

@@ -22,6 +22,7 @@ from ....module_utils._kube.scheduling.cluster.pod import Pod
 from ....module_utils._kube.scheduling.cluster.snapshot import namespaced_name
 from ....module_utils._kube.scheduling.results.changes import patched
 from ....module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
+from ....module_utils._kube.scheduling.simulation.survival import silent
 from ..request.helm_output import document_key
 from ..request.request import Request
 
@@ -29,6 +30,7 @@ Check = Callable[[Request], GateResult]
 
 # The work of a trial grows with the objects and pods. These limits keep the time for large inputs in proportion.
 MIN_TRIALS, MAX_TRIALS, MAX_WORK = 3, 64, 40_000
+START_WORK = 6_000  # takes as long as the start of the gate
 AT_LIMIT = "the search for fixes has reached its limit"
 
 
@@ -40,7 +42,9 @@ class Trials:
         self._errors = _errors(result.findings)
         work = len(result.documents) + len(result.nodes) + len(request.snapshot.of("Pod"))
         work += sum(len(each.placements) for each in result.workloads) + sum(each.displaced for each in result.survival)
-        self.left = min(MAX_TRIALS, max(MIN_TRIALS, MAX_WORK // work))
+        # With a cluster, the trials cost about as much as the start of the gate and its check of the input.
+        affordable = MIN_TRIALS + START_WORK // work if request.cluster else MAX_WORK // work
+        self.left = min(MAX_TRIALS, max(MIN_TRIALS, affordable))
         self.refused = 0  # the trials that were asked for after the last one
 
     def run(self, request: Request) -> GateResult | None:
@@ -49,8 +53,9 @@ class Trials:
             self.refused += 1
             return None
         self.left -= 1
+        request.options.schedule.progress("trying fixes")
         try:
-            return self._check(request.with_schedule(suggests=False, max_explained=0))
+            return self._check(request.with_schedule(suggests=False, max_explained=0, progress=silent))
         except InputError:
             return None
 
