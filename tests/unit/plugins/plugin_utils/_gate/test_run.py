@@ -117,7 +117,7 @@ def test_the_message_counts_waived_findings(gate):
 
     returned, _calls = gate(pod, check=True)
 
-    assert "1 waived; 1 of 1 objects would change" == returned.message
+    assert "1 waived; scheduling not checked without a cluster; 1 of 1 objects would change" == returned.message
 
 
 def test_the_terminal_and_the_report_show_the_same_line(tmp_path):
