@@ -24,6 +24,9 @@ minor_changes:
     manifest - a check in a loop gets one warning if it has a cluster or a report, because each item is checked alone.
 security_fixes:
   - >-
+    node_labels, schedule_info, snapshot - `invocation` no longer has the options for cluster access. With `-vvv`, it
+    showed the `env` and `args` of an inline kubeconfig's `exec`, and the password of `proxy`.
+  - >-
     manifest, preflight - an error about a wrong type names the type. It no longer quotes a mapping, a list or the text
     of a file, which can contain passwords.
 bugfixes:

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
+from functools import partial
 from importlib import import_module
 from typing import Any, Callable, Optional
 
@@ -27,13 +28,16 @@ def run(
     argument_spec: Mapping[str, Any],
     *,
     secrets: Optional[Callable[[Params], set[str]]] = None,
+    hidden: Collection[str] = (),
     **constraints: Any,
 ) -> None:
     """Validate the options, call `work` and exit with its result. A result with `failed: true` fails the task.
 
     `secrets` returns values to mask in addition to the `no_log` options. `constraints` are `required_if` and the like.
+    The `hidden` options stay out of the host's log and out of `invocation` as a whole.
     """
-    shell = _UnloggedModule if secrets else AnsibleModule  # The constructor logs the options.
+    names = {alias for name in hidden for alias in (name, *argument_spec[name].get("aliases", ()))}
+    shell: Callable[..., AnsibleModule] = partial(_DiscreetModule, names) if secrets or hidden else AnsibleModule
     module = shell(argument_spec=dict(argument_spec), supports_check_mode=True, **constraints)
     if secrets:
         module.no_log_values |= secrets(module.params)
@@ -52,6 +56,24 @@ class _UnloggedModule(AnsibleModule):
 
     def log(self, msg: str, log_args: Optional[Mapping[str, Any]] = None) -> None:
         pass
+
+
+class _DiscreetModule(_UnloggedModule):
+    """Leaves some options out of `invocation`. The constructor already logs the options, and can fail the task."""
+
+    def __init__(self, hidden: Collection[str], **settings: Any) -> None:
+        self.hidden = hidden
+        super().__init__(**settings)
+
+    def exit_json(self, **result: Any) -> Any:
+        super().exit_json(**self._with_invocation(result))
+
+    def fail_json(self, msg: str, **result: Any) -> Any:
+        super().fail_json(msg, **self._with_invocation(result))
+
+    def _with_invocation(self, result: Result) -> Result:
+        shown = {name: value for name, value in self.params.items() if name not in self.hidden}
+        return {"invocation": {"module_args": shown}, **result}
 
 
 def run_in_check_mode(files: Mapping[str, str], argument_spec: Mapping[str, Any]) -> None:

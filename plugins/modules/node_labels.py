@@ -250,6 +250,7 @@ def main() -> None:
         mutually_exclusive=[("name", "nodes")],
         required_by=dict.fromkeys(NODE_SPEC, "name"),
         secrets=lambda params: ClusterAccess.from_params(params).secrets(),
+        hidden=ACCESS_ARGUMENT_SPEC,
     )
 
 

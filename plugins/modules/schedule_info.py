@@ -286,7 +286,7 @@ from ..module_utils._kube.api.exports import without_past_and_derived
 from ..module_utils._kube.api.versions import known_version
 from ..module_utils._kube.results.schedule import affects_scheduling, release_report, schedule_report
 from ..module_utils._kube.scheduling.cluster.owners import without_replaced_pods
-from ..module_utils._kube_api.access import ClusterAccess
+from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._linux.host import Host
 from ..module_utils._module import run
 
@@ -312,7 +312,12 @@ def work(host: Host, params: Params) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(work, secrets=lambda params: ClusterAccess.from_params(params).secrets(), **SPECIFICATION)
+    run(
+        work,
+        secrets=lambda params: ClusterAccess.from_params(params).secrets(),
+        hidden=ACCESS_ARGUMENT_SPEC,
+        **SPECIFICATION,
+    )
 
 
 if __name__ == "__main__":

@@ -109,6 +109,7 @@ def main() -> None:
         work,
         {**ACCESS_ARGUMENT_SPEC, "path": {"type": "path", "required": True}},
         secrets=lambda params: ClusterAccess.from_params(params).secrets(),
+        hidden=ACCESS_ARGUMENT_SPEC,
     )
 
 

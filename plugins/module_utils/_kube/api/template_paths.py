@@ -43,8 +43,13 @@ def parse_template_paths(paths: object) -> dict[str, tuple[Path, ...]]:
     parsed = {str(kind): _parse_paths(str(text)) for kind, text in paths.items()}
     if invalid := [kind for kind in paths if not parsed[str(kind)]]:
         expected = "a path such as spec.template, spec.workers[*].template or spec.replicas.*.template"
-        raise InputError([Problem(f"{place}.{kind}", f'invalid path "{paths[kind]}"', expected) for kind in invalid])
+        raise InputError([Problem(f"{place}.{kind}", _describe_path(paths[kind]), expected) for kind in invalid])
     return parsed
+
+
+def _describe_path(path: object) -> str:
+    """Do not quote a mapping or a list, which may have a password."""
+    return f"{type(path).__name__} found" if isinstance(path, (Mapping, list)) else f'invalid path "{path}"'
 
 
 def find_values(document: Any, paths: tuple[Path, ...]) -> Iterator[PathMatch]:

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from ....module_utils._base.errors import InputError, Problem, ProblemCollector
 from ....module_utils._kube.api.objects import mapping, text
 from ....module_utils._kube.results.gate import GateResult
+from ..._values.type_names import type_name
 from ..reports import FORMATS
 
 _FORMAT_BY_SUFFIX = dict(sorted((each.suffix, name) for name, each in FORMATS.items() if each.suffix))
@@ -85,12 +86,14 @@ def _parse_entry(option: str, entry: Any, used: set[str]) -> ReportFile | Proble
     path = os.path.expanduser(text(fields.get("path")))
     name = text(fields.get("format") or _FORMAT_BY_SUFFIX.get(os.path.splitext(path)[1].lower()))
     if not path:
-        return Problem(option, repr(entry), "a path, or a mapping with format and path")
+        return Problem(option, f"{type_name(entry)} without a path", "a path, or a mapping with format and path")
     if unknown := [key for key in fields if key not in ("format", "path")]:
         return Problem(f"{option}.{unknown[0]}", "no such option", "format and path")
     if name not in FORMATS:
         expected = f"format: {', '.join(FORMATS)}; or a path that ends in {', '.join(_FORMAT_BY_SUFFIX)}"
-        return Problem(option, f"unknown format {fields.get('format') or path!r}", expected)
+        given = fields.get("format") or path
+        found = f"unknown format {given!r}" if isinstance(given, str) else f"the format is {type_name(given)}"
+        return Problem(option, found, expected)
     return _path_problem(option, path, used) or ReportFile(name, path, option)
 
 

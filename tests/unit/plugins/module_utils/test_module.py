@@ -14,6 +14,7 @@ from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.quorum.kube.plugins.module_utils._linux import config_files
 from ansible_collections.quorum.kube.plugins.module_utils._module import run, run_in_check_mode
+from ansible_collections.quorum.kube.plugins.modules import node_labels, schedule_info, snapshot
 from ansible_collections.quorum.kube.plugins.modules.internal import survey
 
 
@@ -40,6 +41,29 @@ def test_a_result_repeats_the_options_only_if_ansible_shows_them(capfd, verbosit
         run(lambda _host, _params: {}, {"hosts": {"type": "str"}})
 
     assert expected == ("all of them" in capfd.readouterr().out)
+
+
+@pytest.mark.parametrize("outcome", [{}, {"failed": True, "msg": "refused"}, "a wrong option"])
+@pytest.mark.parametrize(
+    ("module", "options"),
+    [(node_labels, {"owner": "shown"}), (schedule_info, {"definition": "shown"}), (snapshot, {"path": "shown"})],
+)
+def test_a_result_never_repeats_the_options_for_access(capfd, monkeypatch, module, options, outcome):
+    login = {"command": "login", "args": ["--token=s3cr3t"], "env": [{"name": "KEY", "value": "s3cr3t"}]}
+    access = {"kubeconfig": {"users": [{"user": {"exec": login}}]}, "proxy": "http://a:s3cr3t@127.0.0.1"}
+    arguments = {"_ansible_verbosity": 3, **options, **access, "key_file": "s3cr3t"}
+    if "inject_invocation" in PASS_VARS:
+        arguments["_ansible_inject_invocation"] = True
+    if outcome == "a wrong option":
+        arguments["other"] = 1
+    monkeypatch.setattr(module, "work", lambda _host, _params: dict(outcome))
+
+    with patch_module_args(arguments), pytest.raises(SystemExit):
+        module.main()
+
+    output = capfd.readouterr().out
+    assert options.items() <= json.loads(output)["invocation"]["module_args"].items()
+    assert "s3cr3t" not in output
 
 
 def test_a_dry_run_keeps_the_options_out_of_the_log_and_the_result(capfd, monkeypatch):

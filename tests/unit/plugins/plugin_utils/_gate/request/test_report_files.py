@@ -72,11 +72,11 @@ def test_every_problem_of_the_option_is_reported_beside_what_is_right():
         [
             Problem("report[0]", "unknown format 'gate.pdf'", formats),
             Problem("report[1]", "unknown format 'pdf'", formats),
-            Problem("report[2]", "{'format': 'html'}", "a path, or a mapping with format and path"),
-            Problem("report[3]", "4", "a path, or a mapping with format and path"),
+            Problem("report[2]", "a mapping without a path", "a path, or a mapping with format and path"),
+            Problem("report[3]", "a number without a path", "a path, or a mapping with format and path"),
             Problem("report[5].to", "no such option", "format and path"),
-            Problem("report[6]", "unknown format ['html']", formats),
-            Problem("report[7]", "{'format': 'html', 'path': ['a']}", "a path, or a mapping with format and path"),
+            Problem("report[6]", "the format is a list", formats),
+            Problem("report[7]", "a mapping without a path", "a path, or a mapping with format and path"),
         ],
     ) == parse(
         "gate.pdf",
