@@ -45,7 +45,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases im
     release_archive,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._system_pods import metrics_server
-from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.variables.named_addons import ALL_RELEASES
 
 ROOT = Path(__file__).resolve().parents[2]
 TABLE = ROOT / "plugins/module_utils/_downloads/pins.py"
@@ -103,14 +103,15 @@ def archives() -> list[Archive]:
 
 
 def images() -> list[str]:
-    """Return the images that the collection starts with a tested Kubernetes, and those of the named add-ons."""
-    names = []
+    """Return the images of each tested Kubernetes, those of the add-ons, and those in the table."""
+    names = [name.removeprefix("registry.k8s.io/") for name in PINS if name.startswith("registry.k8s.io/")]
     for minor in MINORS.values():
         programs = ("apiserver", "controller-manager", "proxy", "scheduler")
         names += [f"kube-{program}:v{minor.kubernetes}" for program in programs]
         names += [f"coredns/coredns:v{minor.coredns}", f"etcd:{minor.etcd}-0", f"pause:{minor.pause}"]
-    of_addons = [image for addon in NAMED_ADDONS.values() for image in addon.images]
-    return [*(f"registry.k8s.io/{name}" for name in names), metrics_server.image({}), *of_addons]
+    of_addons = [image for addon in ALL_RELEASES for image in addon.images]
+    of_addons += [metrics_server.image({}, minor.kubernetes) for minor in MINORS.values()]
+    return list(dict.fromkeys([*(f"registry.k8s.io/{name}" for name in names), *of_addons]))
 
 
 def archive_pin(downloader: Downloader, archive: Archive) -> str:
@@ -182,7 +183,7 @@ def main() -> int:
         image: partial(image_pin, downloader, image, PINS.get(image, "")) for image in images()
     }
     readers |= {archive.name: partial(archive_pin, downloader, archive) for archive in archives()}
-    manifests = {addon.url: addon.sha256 for addon in NAMED_ADDONS.values() if addon.url}
+    manifests = {addon.url: addon.sha256 for addon in ALL_RELEASES if addon.url}
     problems = update(TABLE, readers) + manifest_problems(downloader, manifests)
     total = len(readers) + len(manifests)
     print(*problems, f"{total - len(problems)} of {total} pins are confirmed by upstream", sep="\n")

@@ -12,15 +12,16 @@
         argv: ["{{ fetch }}", "addon-images@{{ hostvars['master-1'].kube_version }}"]
       changed_when: false
 
-    - name: Get the checksums of the manifests in their Go modules
-      ansible.builtin.stat:
-        path: "{{ lookup('ansible.builtin.pipe', fetch | quote ~ ' --copy ' ~ item.program) }}/manifests/{{ item.file }}"
+    - name: Get the manifests from their Go modules, with their checksums
+      ansible.builtin.find:
+        paths: "{{ lookup('ansible.builtin.pipe', fetch | quote ~ ' addon-manifests@' ~ hostvars['master-1'].kube_version) }}"
+        patterns: [local-path-storage.yaml, metallb-native.yaml]
+        recurse: true
+        depth: 2
+        get_checksum: true
         checksum_algorithm: sha256
-      loop:
-        - {program: local-path-provisioner, file: local-path-storage.yaml}
-        - {program: metallb-speaker, file: metallb-native.yaml}
       register: manifests
-      failed_when: not manifests.stat.exists
+      failed_when: manifests.matched < 2
 
     - name: Create the cache
       ansible.builtin.file:
@@ -33,7 +34,7 @@
         src: "{{ item.path }}"
         dest: "{{ cache }}/{{ item.checksum }}.yaml"
         mode: "0600"
-      loop: "{{ manifests.results | map(attribute='stat') }}"
+      loop: "{{ manifests.files }}"
       loop_control:
         label: "{{ item.path | basename }}"
       diff: false

@@ -17,7 +17,7 @@
     - name: "E1: leave the data of a member that was started alone"
       ansible.builtin.shell:
         cmd: >-
-          timeout 3 /opt/lab/programs/etcd-v3.6.14/etcd --data-dir /var/lib/etcd
+          timeout 3 /opt/lab/programs/etcd-v3.6.18/etcd --data-dir /var/lib/etcd
           --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379 --listen-peer-urls http://127.0.0.1:3380;
           test -d /var/lib/etcd/member
       changed_when: true

@@ -41,7 +41,7 @@ from pathlib import Path
 from quorum_assets import addons, e2e, golang, images, local, manifests, versions
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import arch, can_download
-from quorum_assets.minors import VERSION
+from quorum_assets.minors import VERSION, metrics_server_version, minor
 from quorum_assets.projects import ADDONS, COREDNS, CRICTL, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
@@ -191,8 +191,9 @@ def fetch(assets: Sequence[Asset], cache: Path) -> None:
 
 def programs_of_images(kubernetes: str, cache: Path) -> list[Asset]:
     """Return the programs in the images of this Kubernetes version. A first demo does not wait for metrics-server."""
-    metrics = Asset(METRICS_SERVER.name, METRICS_SERVER, METRICS_SERVER.version)
-    optional = [metrics] if is_cached(metrics, cache) or not os.environ.get("QUORUM_KUBE_PREBUILT") else []
+    metrics = Asset(METRICS_SERVER.name, METRICS_SERVER, metrics_server_version((1, minor(kubernetes))))
+    is_requested = is_cached(Asset(METRICS_SERVER.name, METRICS_SERVER, METRICS_SERVER.version), cache)
+    optional = [metrics] if is_requested or not os.environ.get("QUORUM_KUBE_PREBUILT") else []
     fixed = {KUBERNETES: kubernetes, COREDNS: images.coredns_version(kubernetes)}
     required = [
         Asset(program, OWNERS[program], fixed.get(OWNERS[program]) or default_version(OWNERS[program], cache))

@@ -36,7 +36,7 @@ def kubeadm_images(version=VERSIONS["kubernetes"]):
     return run(ASSETS["kubernetes"] / "kubeadm", "config", "images", "list", f"--kubernetes-version=v{version}").split()
 
 
-METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.8.1"
+METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.9.2"
 
 
 @contextmanager

@@ -2,7 +2,7 @@
 all:
   vars:
     old_version: 3.5.33
-    etcd_version: 3.6.14
+    etcd_version: 3.6.18
     etcd_quota_bytes: 33554432  # upgrade.yml fills it
     etcd_backup_keep: 3
     # The timer must not fire during a test.

@@ -3,8 +3,8 @@
 all:
   hosts:
     master-1: &static_binaries
-      etcd_version: 3.6.14
-      container_runtime_version: 2.4.2
+      etcd_version: 3.6.18
+      container_runtime_version: 2.4.4
       container_runtime_cni_version: 1.10.0
     master-2:
       <<: *static_binaries

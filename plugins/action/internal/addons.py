@@ -64,7 +64,8 @@ class ActionModule(ActionBase):
                     outcomes[addon.name] = outcome
                     self._show(addon, outcome)
                     if outcome.verb and addon.is_named and not site.bundle_dir:
-                        for warning in filter(None, map(site.downloads.image_warning, addon.named_images)):
+                        images = addon.named_images(site.kubernetes_version)
+                        for warning in filter(None, map(site.downloads.image_warning, images)):
                             warn(warning)
         except (AddonError, InputError) as error:
             result.update(failed=True, msg="\n".join(map(one_line, str(error).splitlines())))
@@ -81,6 +82,7 @@ class ActionModule(ActionBase):
         downloads = read_downloads(self, variables, on_controller=True)
         site = Site(names, options["pod_subnet"], options["data_dirs"], options["bundle_dir"], downloads)
         acme_values = next((addon.values for addon in addons if addon.has_acme), {})
+        site = site._replace(kubernetes_version=options["kubernetes_version"])
         return site._replace(only_pod_node=options["only_pod_node"], acme_values=acme_values)
 
     def _outcomes(

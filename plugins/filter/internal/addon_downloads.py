@@ -33,7 +33,7 @@ from ansible.errors import AnsibleFilterError
 from ...module_utils._base.errors import InputError
 from ...module_utils._base.log_text import escaped
 from ...plugin_utils._cluster.inventory.variables.addons import parse_addons
-from ...plugin_utils._cluster.inventory.variables.named_addons import NAMED_ADDONS
+from ...plugin_utils._cluster.inventory.variables.named_addons import release_for
 from ...plugin_utils._values.plain import plain
 
 
@@ -45,7 +45,7 @@ def addon_downloads(addons: Any, versions: list[str]) -> dict[str, Any]:
         images = build.addon_images(parsed, plain(versions))
     except InputError as error:
         raise AnsibleFilterError(escaped(f"kube_addons: {error}")) from None
-    named = [NAMED_ADDONS[addon.name] for addon in parsed if addon.is_named]
+    named = [release_for(addon.name, version) for addon in parsed if addon.is_named for version in plain(versions)]
     return {"images": images, "manifests": {addon.url: addon.sha256 for addon in named if addon.url}}
 
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The volumes of the add-on local-path: where they are, and what a node's snapshots say about them.
 
-The provisioner names each directory VOLUME_NAMESPACE_CLAIM (rancher/local-path-provisioner 0.0.37, provisioner.go).
+The provisioner names each directory VOLUME_NAMESPACE_CLAIM (rancher/local-path-provisioner 0.0.39, provisioner.go).
 So a node knows its claims without the API, and a claim that is created again gets another directory.
 """
 

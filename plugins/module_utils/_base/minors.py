@@ -11,8 +11,8 @@ from __future__ import annotations
 from datetime import date
 from typing import NamedTuple
 
-# The newest final release that has passed the scenarios.
-DEFAULT = "1.37.2"
+# The newest pinned patch of the newest minor version that has passed the scenarios.
+DEFAULT = "1.37.4"
 # The roles set up no older version. The rows before it are only the way out for an adopted cluster.
 OLDEST_SUPPORTED = (1, 33)
 
@@ -36,9 +36,15 @@ MINORS = {
     (1, 34): Minor("1.34.3", "3.6.5", "1.12.1", "3.10.1", date(2026, 10, 27)),
     (1, 35): Minor("1.35.4", "3.6.6", "1.13.1", "3.10.1", date(2027, 2, 28)),
     (1, 36): Minor("1.36.3", "3.6.8", "1.14.2", "3.10.2", date(2027, 6, 28)),
-    (1, 37): Minor("1.37.2", "3.7.0", "1.14.6", "3.10.2", date(2027, 10, 28)),
-    (1, 38): Minor("1.38.0-rc.0", "3.7.3", "1.15.0", "3.10.2", date(2028, 2, 28)),
+    (1, 37): Minor("1.37.4", "3.7.0", "1.14.6", "3.10.2", date(2027, 10, 28)),
+    (1, 38): Minor("1.38.0", "3.7.3", "1.15.0", "3.10.2", date(2028, 2, 28)),
 }
+
+
+def metrics_server_version(minor: tuple[int, int]) -> str:
+    """Return the newest that supports a Kubernetes version (the compatibility matrix in its README)."""
+    return "v0.9.2" if minor >= (1, 34) else "v0.8.1"
+
 
 # Columns: program, first minor version without the names, names. They are flags, and for kubeadm feature gates.
 _TABLE = """

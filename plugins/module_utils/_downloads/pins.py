@@ -17,16 +17,34 @@ registry.k8s.io/coredns/coredns:v1.14.6  (unconfirmed, from several unrelated pr
     sha256:900f9c109f7a33545d3c811516e8376df9019147b750f5ce3e254468769176ea
 registry.k8s.io/etcd:3.7.0-0  (unconfirmed, from several unrelated projects)
     sha256:6ecefbe2510c4a30573a62a4d6dd175acf881ca67003fcd91849a16df7a724d5
-registry.k8s.io/kube-apiserver:v1.37.2  (unconfirmed, from several unrelated projects)
+registry.k8s.io/kube-apiserver:v1.37.2  (unconfirmed, from the publisher's promoter manifest)
     sha256:3e563afb5cb5b72a10bac7012698dd09f5a42bde7d22de8d7d3c12e654df86b4
-registry.k8s.io/kube-controller-manager:v1.37.2  (unconfirmed, from several unrelated projects)
+registry.k8s.io/kube-apiserver:v1.37.4  (unconfirmed, from the publisher's promoter manifest)
+    sha256:f5047cb8d8f62ba5839d6bdff81857c87674f456f32137c98d7e76265b3ed62f
+registry.k8s.io/kube-apiserver:v1.38.0  (unconfirmed, from the publisher's promoter manifest)
+    sha256:4939fc987833b4e0d2fd6b77252045271a5f119a47bd29d5d0021d6073e4fb6e
+registry.k8s.io/kube-controller-manager:v1.37.2  (unconfirmed, from the publisher's promoter manifest)
     sha256:28e62daf706ed815a8bd1dd27b03294ba09421b2e1674e9a83bbac38e24ceb0c
-registry.k8s.io/kube-proxy:v1.37.2  (unconfirmed, from several unrelated projects)
+registry.k8s.io/kube-controller-manager:v1.37.4  (unconfirmed, from the publisher's promoter manifest)
+    sha256:4346f683d7ae1593d4a256cf6adb18acb80bacc99a147a10c1bab03d591c7c58
+registry.k8s.io/kube-controller-manager:v1.38.0  (unconfirmed, from the publisher's promoter manifest)
+    sha256:629cc70de3627e001248ac0d6743381d34ac301877d910e1cd2a80b518bd1847
+registry.k8s.io/kube-proxy:v1.37.2  (unconfirmed, from the publisher's promoter manifest)
     sha256:b2e075697d7ab4f0878775dff9e5dccf818b67644437175210ce72fc1ec70551
-registry.k8s.io/kube-scheduler:v1.37.2  (unconfirmed, from several unrelated projects)
+registry.k8s.io/kube-proxy:v1.37.4  (unconfirmed, from the publisher's promoter manifest)
+    sha256:17f827b6639526fe989761cc7604025506189ed31cd16c9400c711cdf6bdce7f
+registry.k8s.io/kube-proxy:v1.38.0  (unconfirmed, from the publisher's promoter manifest)
+    sha256:7698f808fec0d57c4de4ae98ba971f2601d440a9085345bea0f65cde585591ac
+registry.k8s.io/kube-scheduler:v1.37.2  (unconfirmed, from the publisher's promoter manifest)
     sha256:028c847fc321b8a7f9787f7b1c0840f832d6b68439be2e5c09279ffb14203d6b
-registry.k8s.io/metrics-server/metrics-server:v0.8.1  (unconfirmed, from minikube)
+registry.k8s.io/kube-scheduler:v1.37.4  (unconfirmed, from the publisher's promoter manifest)
+    sha256:30b53ba2fbd7bfc563614875be6d6f7c17816c4203f4fcee4ce6224e26d5566e
+registry.k8s.io/kube-scheduler:v1.38.0  (unconfirmed, from the publisher's promoter manifest)
+    sha256:67955215c91b7dd24263ad16bdf42c49df3920fd6985a0b7547ce125cc2e98d3
+registry.k8s.io/metrics-server/metrics-server:v0.8.1  (unconfirmed, from the publisher's promoter manifest)
     sha256:b2d2efaf5ac3b366ed0f839d2412a2c4279d4fc2a2a733f12c52133faed36c41
+registry.k8s.io/metrics-server/metrics-server:v0.9.2  (unconfirmed, from the publisher's promoter manifest)
+    sha256:4d9d1c00911c693b5c17f5306c76955822a9c4b822ae6e8d37ff6829b5eadbd1
 registry.k8s.io/pause:3.10.2  (unconfirmed, from several unrelated projects)
     sha256:f548e0e8e3dc1896ca956272154dde3314e8cc4fde0a57577ee9fa1c63f5baf4
 v1.10.0/cni-plugins-linux-amd64-v1.10.0.tgz  (unconfirmed, from several unrelated projects)
@@ -69,6 +87,14 @@ v1.37.3/kubernetes-node-linux-ppc64le.tar.gz  (unconfirmed, from the publisher's
     sha512:f039ae0562c5fcfb1bd4de8d0c8ae458643336aa55b6f0586071c6967908931556ff39d7cbdcbac62ca2c0ab04082aa12ca543139694f972bdaa0cde628fb3a7
 v1.37.3/kubernetes-node-linux-s390x.tar.gz  (unconfirmed, from the publisher's changelog)
     sha512:afeb2d08ca9ce0912e27da08f91b74b1b90337c52a2746111442fc3c183d212cac688dccc7e03922fa831bb154cd56d14bb2de6661e85db06a396927fa0ebf92
+v1.37.4/kubernetes-node-linux-amd64.tar.gz  (unconfirmed, from the publisher's changelog)
+    sha512:4c498324bbc0e41f54dae8c497d28a07dbb826c7ec449a0c15d38b234115de6b239576917792758e7f21302ecd8954d1dd4b2bf525159130e61734d2de11e117
+v1.37.4/kubernetes-node-linux-arm64.tar.gz  (unconfirmed, from the publisher's changelog)
+    sha512:8bdf82de0af6e4b252057460a9f43df4251a674990b5a2259b7327136bf56ffda8034182981cf5ba9e7654e61b64b528cd1ed590b5a0b1d0ac762611c9f26895
+v1.37.4/kubernetes-node-linux-ppc64le.tar.gz  (unconfirmed, from the publisher's changelog)
+    sha512:6bca87c80c6f7e555883f13269e7f484c893c36616670e965e77f3abb71b7b18851877bfab8274deb94ce98ad8cee87bce5916095f1d02dc1c894f0c2a2ad4ff
+v1.37.4/kubernetes-node-linux-s390x.tar.gz  (unconfirmed, from the publisher's changelog)
+    sha512:ee7e1da3dfcbe66b071f08ece7ef2967a7cd0929da8274066ba03dffb280f122e8b87aa317d6618ae0f24e9ed083e46e4fbd947bd1c1c84ba98346e29eac421b
 v2.3.4/containerd-2.3.4-linux-amd64.tar.gz  (unconfirmed, from kubespray)
     sha256:9d68969855fbf676cdb8ed758e420fb048d61f984f61de3e53eddfebe484d168
 v2.3.4/containerd-2.3.4-linux-arm64.tar.gz  (unconfirmed, from kubespray)
@@ -93,6 +119,10 @@ v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz  (unconfirmed, from kubespray)
     sha256:ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5
 v3.6.14/etcd-v3.6.14-linux-arm64.tar.gz  (unconfirmed, from kubespray)
     sha256:fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e
+v3.6.18/etcd-v3.6.18-linux-amd64.tar.gz  (unconfirmed, from kubespray)
+    sha256:3482439e0971c6f538b477356fc86825c3a792d2a8d5e67b15550b552e35f3cb
+v3.6.18/etcd-v3.6.18-linux-arm64.tar.gz  (unconfirmed, from kubespray)
+    sha256:99804bec39d07ab315e28e37c0428d6da995908d81b8a21a5cfd91b2f3a5c577
 """
 _ROWS = re.findall(r"^(\S+)(.*)\n +(\S+)$", _TABLE, re.MULTILINE)
 PINS = {name: digest for name, dummy, digest in _ROWS}

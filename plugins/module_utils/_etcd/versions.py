@@ -45,7 +45,7 @@ BLOCKS_ADD = "blocks add"
 MEMBERS = "members"
 OTHER = "other"
 
-NEWEST = {(3, 5): Version(3, 5, 33), (3, 6): Version(3, 6, 14), (3, 7): Version(3, 7, 3)}
+NEWEST = {(3, 5): Version(3, 5, 33), (3, 6): Version(3, 6, 18), (3, 7): Version(3, 7, 3)}
 SUPPORTED = "one of the minor versions " + ", ".join(f"{major}.{minor}" for major, minor in NEWEST)
 
 # From etcd's CHANGELOG-3.5.md to CHANGELOG-3.7.md, in the order of the fixes.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects of metrics-server. Its flags and permissions are those that sigs.k8s.io/metrics-server 0.8 documents."""
+"""The objects of metrics-server. Its flags and permissions are those that sigs.k8s.io/metrics-server 0.9 documents."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ import json
 from collections.abc import Mapping
 from typing import Any, Optional
 
+from .._base.minors import DEFAULT, metrics_server_version
 from .placement import control_plane_affinity, control_plane_tolerations
 
 Object = Mapping[str, Any]
 
 NAME = "metrics-server"
 API_SERVICE = "v1beta1.metrics.k8s.io"
-VERSION = "v0.8.1"
 SELECTOR = {"k8s-app": NAME}
 
 _MANAGED = {"app.kubernetes.io/managed-by": "quorum.kube"}
@@ -28,12 +28,15 @@ _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
 
 
-def image(cluster: Object) -> str:
-    """Return the image for a ClusterConfiguration. Another repository has no subdirectory, as for CoreDNS."""
+def image(cluster: Object, kubernetes: str = "") -> str:
+    """Return the image for a ClusterConfiguration and a Kubernetes version, by default that of the collection.
+
+    Another repository has no subdirectory, as for CoreDNS.
+    """
+    major, minor = map(int, (kubernetes or DEFAULT).split(".")[:2])
+    name = f"{NAME}:{metrics_server_version((major, minor))}"
     repository = cluster.get("imageRepository") or "registry.k8s.io"
-    return (
-        f"{repository}/{NAME}/{NAME}:{VERSION}" if repository == "registry.k8s.io" else f"{repository}/{NAME}:{VERSION}"
-    )
+    return f"{repository}/{NAME}/{name}" if repository == "registry.k8s.io" else f"{repository}/{name}"
 
 
 def objects(cluster: Object, tls: Mapping[str, str], reference: str = "") -> list[Object]:

@@ -66,7 +66,7 @@ def work(host: Host, params: Params) -> Result:
         config = restore_config([config], staged.backup)[0]
     add_ons = []
     if params["metrics_server"] and params["control_plane"]:
-        add_ons.append(metrics_server.image(params["cluster_configuration"]))
+        add_ons.append(metrics_server.image(params["cluster_configuration"], params["version"]))
     if params["pull"]:
         if not host.check_mode:
             release.pull(config, params["pull"], add_ons)

@@ -15,6 +15,7 @@ description:
 options:
   enabled: {type: bool, default: true, description: Whether metrics-server runs.}
   cluster_configuration: {type: dict, default: {}, description: Its C(imageRepository) selects the image.}
+  version: {type: str, default: "", description: "The Kubernetes version, which selects that of metrics-server."}
   source: {type: str, choices: [local, packages, urls], default: urls, description: With V(local) no digest is used.}
   timeout: {type: int, default: 120, description: "Seconds to wait for the first pod. After that, the module warns."}
 attributes:
@@ -45,6 +46,7 @@ from ...module_utils._system_pods.host.metrics_server import work
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": True},
     "cluster_configuration": {"type": "dict", "default": {}},
+    "version": {"type": "str", "default": ""},
     "source": {"type": "str", "choices": ["local", "packages", "urls"], "default": "urls"},
     "timeout": {"type": "int", "default": 120},
     "downloads": DOWNLOADS_OPTION,

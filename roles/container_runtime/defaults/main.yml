@@ -13,7 +13,7 @@ container_runtime_source_dir: ""
 container_runtime_source_remote: false
 
 # Version of containerd, 2.1 or newer. It does not select the version of a package. A change restarts containerd.
-container_runtime_version: 2.4.2
+container_runtime_version: 2.4.4
 
 # Version of the CNI plugins, unless they come from a package. A change applies in place.
 container_runtime_cni_version: 1.10.0

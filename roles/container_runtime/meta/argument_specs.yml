@@ -27,7 +27,7 @@ argument_specs:
         description: Version of containerd, 2.1 or newer. It does not select the version of a package.
           A change restarts containerd.
         type: str
-        default: 2.4.2
+        default: 2.4.4
       container_runtime_cni_version:
         description: Version of the CNI plugins, unless they come from a package. A change applies in place.
         type: str

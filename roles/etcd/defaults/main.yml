@@ -21,7 +21,7 @@ etcd_allow_even_members: false
 
 # Version of etcd. The role supports 3.5, 3.6 and 3.7. A change restarts etcd; one member at a time, and another minor
 # version needs the playbook etcd_upgrade.
-etcd_version: 3.6.14
+etcd_version: 3.6.18
 
 # Source of the binaries, an archive (urls), a directory (local) or packages.
 etcd_source: urls

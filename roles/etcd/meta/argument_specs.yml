@@ -54,7 +54,7 @@ argument_specs:
         description: Version of etcd. The role supports 3.5, 3.6 and 3.7.
           A change restarts etcd; one member at a time, and another minor version needs the playbook etcd_upgrade.
         type: str
-        default: 3.6.14
+        default: 3.6.18
       etcd_source:
         description: Source of the binaries, an archive (V(urls)), a directory (V(local)) or V(packages).
         type: str

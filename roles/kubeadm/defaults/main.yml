@@ -2,7 +2,7 @@
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
 # Kubernetes version of the cluster and of the host's binaries.
-kubeadm_version: 1.37.2
+kubeadm_version: 1.37.4
 
 # Source of kubeadm, kubelet and kubectl. Choices: local, packages, urls.
 kubeadm_source: urls

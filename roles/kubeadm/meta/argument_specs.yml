@@ -12,7 +12,7 @@ argument_specs:
       kubeadm_version:
         description: Kubernetes version of the cluster and of the host's binaries.
         type: str
-        default: 1.37.2
+        default: 1.37.4
       kubeadm_source:
         description: Source of kubeadm, kubelet and kubectl.
         type: str

@@ -28,6 +28,7 @@
 - name: Set up metrics-server
   quorum.kube.internal.metrics_server:
     enabled: "{{ kubeadm_metrics_server }}"
+    version: "{{ kubeadm_version }}"
     source: "{{ kubeadm_source }}"
     cluster_configuration: "{{ kubeadm_cluster_configuration }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"

@@ -11,7 +11,7 @@ from quorum_assets import debian
 from quorum_assets.archives import Image
 from quorum_assets.downloads import install
 from quorum_assets.images import libraries, write_all
-from quorum_assets.projects import LOCAL_PATH, METALLB
+from quorum_assets.projects import LOCAL_PATH, LOCAL_PATH_PIN, METALLB
 
 # Debian 13 has the version of the official image.
 BUSYBOX, SUITE = "docker.io/library/busybox:1.37.0", "trixie"
@@ -23,7 +23,7 @@ def make(programs: Mapping[str, Path], folder: Path) -> None:
     """Write the image archives into the directory, unless they are up to date."""
     name = LOCAL_PATH.name
     images = {
-        name: Image(f"docker.io/rancher/{name}:{LOCAL_PATH.version}", [name], {f"usr/bin/{name}": programs[name]}),
+        name: Image(f"docker.io/rancher/{name}:{LOCAL_PATH_PIN}", [name], {f"usr/bin/{name}": programs[name]}),
         "busybox": busybox_image(folder),
         "traefik": traefik_image(programs["traefik"]),
     }

@@ -10,6 +10,7 @@ _FACTS = {"__name__": __name__}
 exec(TABLE.read_text(encoding="utf-8"), _FACTS)  # Ansible's import hook breaks runpy for this path.
 DEFAULT = f"v{_FACTS['DEFAULT']}"
 MINORS = {minor: facts for (_major, minor), facts in _FACTS["MINORS"].items()}
+metrics_server_version = _FACTS["metrics_server_version"]
 VERSION = r"\d+\.\d+\.\d+(?:-(?:alpha|beta|rc)\.\d+)?"
 
 

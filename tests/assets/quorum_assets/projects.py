@@ -19,11 +19,10 @@ from quorum_assets.golang import (
     Go,
     build,
     linker_flags,
-    module_directory,
     scratch_module,
     toolchain,
 )
-from quorum_assets.minors import DEFAULT, MINORS, minor
+from quorum_assets.minors import DEFAULT, MINORS, metrics_server_version, minor
 
 KUBERNETES_URL = "https://dl.k8s.io/release/{version}/bin/linux/{arch}/{program}"
 ETCD_URL = "https://github.com/etcd-io/etcd/releases/download/{version}/{file}"
@@ -53,7 +52,7 @@ class Project:
     oldest: str = ""
     # A small file of the official release, with {version}, {number} and {arch}: it shows whether downloads work.
     probe_url: str = ""
-    # A Go module and its directory of manifests, which a build saves as `manifests` beside the programs.
+    # A Go module and its directory of manifests.
     manifests: tuple[str, str] | None = None
 
     def fetch(self, version: str, programs: Sequence[str], folder: Path, cache: Path) -> None:
@@ -67,10 +66,6 @@ class Project:
         say(f"note: building {self.name} {version[1:]} from source once, because it cannot be downloaded{duration}")
         with BUILDS:
             go = toolchain(cache)
-            if self.manifests:
-                module, directory = self.manifests
-                origin = module_directory(folder, go, module, version) / directory
-                shutil.copytree(origin, folder / "manifests", copy_function=shutil.copyfile, dirs_exist_ok=True)
             build(programs, folder, go, partial(self.prepare, version), partial(self.command, version))
 
 
@@ -224,7 +219,7 @@ KUBERNETES = Project(
 )
 ETCD = Project(
     "etcd",
-    "v3.6.14",
+    "v3.6.18",
     ("etcd", "etcdctl", "etcdutl"),
     download_etcd,
     prepare_etcd,
@@ -235,7 +230,7 @@ ETCD = Project(
 )
 CONTAINERD = Project(
     "containerd",
-    "v2.4.2",
+    "v2.4.4",
     ("containerd", "containerd-shim-runc-v2", "ctr"),
     download_containerd,
     prepare_containerd,
@@ -261,8 +256,10 @@ COREDNS = Project(
 CRICTL = Project(
     "crictl", "v1.37.0", ("crictl",), download_crictl, prepare_crictl, crictl_command, probe_url=f"{CRICTL_URL}.sha256"
 )
-METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
-# The add-ons that have a name in kube_addons, in the versions that the collection pins.
+METRICS_SERVER = program_of_module(
+    "metrics-server", metrics_server_version((1, minor(DEFAULT))), "sigs.k8s.io/metrics-server"
+)
+# The add-ons that have a name in kube_addons.
 METALLB = addon(
     "metallb",
     "v0.16.2",
@@ -270,6 +267,8 @@ METALLB = addon(
     {"metallb-controller": "/controller", "metallb-speaker": "/speaker"},
     "config/manifests",
 )
+# The Go module proxy does not serve the pinned version, whose manifest differs only in the tag of its image.
+LOCAL_PATH_PIN = "v0.0.39"
 LOCAL_PATH = addon(
     "local-path-provisioner",
     "v0.0.37",

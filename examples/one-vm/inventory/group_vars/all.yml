@@ -7,7 +7,7 @@ ansible_user: root
 # daocloud-workloads is for the images of your pods. Omit it if you have pull secrets for Docker Hub, gcr.io, ghcr.io, nvcr.io or quay.io.
 # kube_mirrors: [daocloud, daocloud-workloads]
 
-kube_version: "1.37.2"
+kube_version: "1.37.4"
 
 # See docs/addons.md.
 kube_addons:

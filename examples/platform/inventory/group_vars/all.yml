@@ -13,7 +13,7 @@ kube_ha_mode: keepalived
 kube_ha_address: 172.19.170.100
 kube_ha_name: api.k8s.example.com
 
-kube_version: "1.37.2"
+kube_version: "1.37.4"
 
 # Unused addresses in the subnet of the hosts. Each Service of the type LoadBalancer gets one, and so does Traefik.
 platform_addresses: 172.19.170.220-172.19.170.229

@@ -16,7 +16,7 @@ kube_ha_name: api.k8s.example.com
 # Pod traffic uses VXLAN, on UDP port 4789. Within one subnet, kube_network: routed needs no tunnel.
 # For Calico, remove kube_network, and list calico in kube_addons before the first run. See docs/pod_network.md.
 # If another tool creates the cluster, set kube_bootstrap: none.
-kube_version: "1.37.2"
+kube_version: "1.37.4"
 kube_network: vxlan
 
 # Volumes, and an ingress controller on ports 80 and 443 of the worker nodes. See docs/addons.md.

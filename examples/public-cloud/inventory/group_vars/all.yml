@@ -20,7 +20,7 @@ kube_external_lb_method: local_proxy
 # Pod traffic uses VXLAN, so the security group must allow UDP port 4789 between the hosts.
 # For Calico, remove kube_network, and list calico in kube_addons before the first run. See docs/pod_network.md.
 # If another tool creates the cluster, set kube_bootstrap: none.
-kube_version: "1.37.2"
+kube_version: "1.37.4"
 kube_network: vxlan
 
 # Volumes, and an ingress controller on ports 80 and 443 of the worker nodes. See docs/addons.md.

@@ -102,7 +102,7 @@ def work(host: Host, params: Params) -> Result:
     if problems := machine_problems(host, old, new):
         raise InputError(problems)
     manifests = download_manifests(host, params)
-    add_ons = [metrics_server.image(params["cluster_configuration"])] if params["metrics_server"] else []
+    add_ons = [metrics_server.image(params["cluster_configuration"], version)] if params["metrics_server"] else []
     images = image_files(kubeadm_images(host, params) + add_ons + params["images"], version)
     wanted = [PACKAGES, *images] if new.packages else [*images]
     outdated = [PACKAGES] if (old.system, old.packages) != (new.system, new.packages) else []

@@ -105,7 +105,8 @@ def work(host: Host, params: Params) -> Result:
             send(host, changed, "delete", "--ignore-not-found")
     elif all(map(is_managed, existing)):
         tls = next((item["data"] for item in existing if item["kind"] == "Secret"), None) or issue_certificate(host)
-        name, downloads = image(params["cluster_configuration"]), Downloads.from_option(params["downloads"])
+        name = image(params["cluster_configuration"], params["version"])
+        downloads = Downloads.from_option(params["downloads"])
         is_local = params["source"] == "local"  # A bundle has verified the pin, and then changed the digest.
         desired = objects(params["cluster_configuration"], tls, name if is_local else downloads.image_reference(name))
         current = set(map(checksum, existing))

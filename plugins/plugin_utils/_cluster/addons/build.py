@@ -81,7 +81,7 @@ def addon_images(addons: Iterable[Addon], versions: Sequence[str]) -> list[str]:
     images: set[str] = set()
     for addon in addons:
         if addon.is_named:
-            images.update(addon.named_images)
+            images.update(*map(addon.named_images, versions))
         elif addon.is_present:
             for version in versions if addon.chart else versions[:1]:
                 with build_addon(addon, version) as built:

@@ -37,9 +37,9 @@ from ..inventory.variables.named_addons import (
     CALICO,
     LOCAL_PATH,
     METALLB,
-    NAMED_ADDONS,
     TRAEFIK,
     NamedAddon,
+    release_for,
 )
 from .access_policy import access_policy
 from .acme import add_acme, choose_node
@@ -69,6 +69,7 @@ class Site(NamedTuple):
     live: Callable[[str, str], Sequence[Object]] = lambda _api_version, _kind: ()  # lists the cluster's objects
     only_pod_node: str = ""  # the name of the Node, if exactly one runs pods
     acme_values: Mapping[str, Any] = {}  # those of traefik, if it has `acme_email`
+    kubernetes_version: str = ""
 
     def image(self, name: str) -> str:
         """Return an image with its pinned digest, if any. A bundle has verified the pins, and changed the digests."""
@@ -80,8 +81,8 @@ def resolve(addon: Addon, site: Site) -> Addon:
     """Return a named add-on with its objects, and any other one as it is. Raise `InputError`."""
     if not addon.is_named:
         return addon
-    _check_bundle(addon.named_images, site)
-    manifest = _manifest(NAMED_ADDONS[addon.name], site)
+    _check_bundle(addon.named_images(site.kubernetes_version), site)
+    manifest = _manifest(release_for(addon.name, site.kubernetes_version), site)
     objects = [dict(document.value) for document in load(definition=manifest).documents]
     _ADAPTERS[addon.name](objects, addon, site)
     for workload in objects:
@@ -123,7 +124,7 @@ def _manifest(named: NamedAddon, site: Site) -> str:
 
 
 def _calico(objects: Objects, _addon: Addon, site: Site) -> None:
-    """Source: docs.tigera.io/calico/3.32/reference/configure-calico-node."""
+    """Source: docs.tigera.io/calico/3.33/reference/configure-calico-node."""
     settings = {
         "CALICO_IPV4POOL_CIDR": site.pod_subnet,
         "CALICO_IPV4POOL_VXLAN": "Always",  # Within a subnet, upstream sends what most clouds drop.
@@ -204,7 +205,7 @@ def _metallb(objects: Objects, addon: Addon, site: Site) -> None:
 def _traefik(objects: Objects, addon: Addon, site: Site) -> None:
     _make_default(_find(objects, "IngressClass", "traefik"), site)
     service, container = _find(objects, "Service", "traefik"), _main_container(_find(objects, "DaemonSet", "traefik"))
-    container["image"] = addon.named_images[0]
+    container["image"] = addon.named_images()[0]
     if METALLB in site.names:  # `Local` keeps the address of the client.
         service["spec"].update(type="LoadBalancer", externalTrafficPolicy="Local")
         container["args"].append("--providers.kubernetesingress.ingressendpoint.publishedservice=traefik/traefik")

@@ -27,7 +27,7 @@ MISSING_CONFIGURATION = re.compile(r'\b(secret|configmap) "([^"]+)" not found')
 _MIRRORS = "set kube_mirrors or kube_http_proxy, and run the playbook site"
 _PULL = "(ErrImagePull|ImagePullBackOff).*"
 _MESSAGES = (  # The first match counts.
-    KnownMessage(  # containerd 2.4.4, docs/destination-policy.md. The message also has "dial tcp".
+    KnownMessage(  # From containerd 2.4.4 on. The message also has "dial tcp".
         _PULL + "destination policy: ",
         "containerd refuses a redirect of the registry to HTTP or to another class of addresses, such as 100.64.0.0/10:"
         " correct the registry, or if you trust all registries in use, set enforce_destination_policy = false in"

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from .....module_utils._base.errors import InputError, Problem
 from .....module_utils._kube.api.names import dns1123_label_errors
 from .....module_utils._kube.api.urls import without_credentials
-from .named_addons import BUSYBOX, NAMED_ADDONS, TRAEFIK, TRAEFIK_IMAGE, ignored_traefik_values
+from .named_addons import BUSYBOX, NAMED_ADDONS, TRAEFIK, TRAEFIK_IMAGE, ignored_traefik_values, release_for
 from .parsers import InvalidValueError, boolean, one_of
 
 MAX_NAME_LENGTH = 53  # as for a release of Helm
@@ -52,10 +52,9 @@ class Addon(NamedTuple):
         """Whether this is the named add-on traefik with `acme_email`, which runs on one node."""
         return self.is_named and "acme_email" in self.values
 
-    @property
-    def named_images(self) -> Sequence[str]:
-        """The images of a named add-on, in the version that its values choose."""
-        images = NAMED_ADDONS[self.name].images
+    def named_images(self, kubernetes_version: str = "") -> Sequence[str]:
+        """Return the images of a named add-on, in the version that the cluster and its values choose."""
+        images = release_for(self.name, kubernetes_version).images
         if self.name == TRAEFIK and "version" in self.values:
             images = [f"{TRAEFIK_IMAGE}:v{self.values['version']}"]
         return [*images, BUSYBOX] if self.has_acme else images

@@ -13,6 +13,7 @@ import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from .....module_utils._kubeadm.versions import is_before
 from .parsers import InvalidValueError, boolean, dns_name
 
 CALICO, LOCAL_PATH, METALLB, TRAEFIK = "calico", "local-path", "metallb", "traefik"
@@ -107,18 +108,18 @@ def _traefik_version(value: Any) -> str:
 
 NAMED_ADDONS = {
     CALICO: NamedAddon(
-        images=[f"quay.io/calico/{name}:v3.32.1" for name in ("cni", "kube-controllers", "node")],
-        url=f"{_GITHUB}/projectcalico/calico/v3.32.1/manifests/calico-vxlan.yaml",
-        sha256="c2ab4f9a4ecde01d66e6f040d6745cd7f174d5ded573164c809ffb9f40a9d566",
+        images=[f"quay.io/calico/{name}:v3.33.1" for name in ("calico", "node", "third-party-cni-plugins")],
+        url=f"{_GITHUB}/projectcalico/calico/v3.33.1/manifests/calico-vxlan.yaml",
+        sha256="7ef10527bef51afbaa0f1e2fbc8bd572200de51cd86484172bb2202a678d4e1c",
         network=True,
         ports=[Port(4789, "udp", NODES, "the kernel"), Port(9099, "tcp", HOST, "calico-node")],
     ),
     LOCAL_PATH: NamedAddon(
-        images=["docker.io/rancher/local-path-provisioner:v0.0.37", BUSYBOX],
+        images=["docker.io/rancher/local-path-provisioner:v0.0.39", BUSYBOX],
         namespace="local-path-storage",
         pod_security="privileged",  # Its helper pods mount directories of the host.
-        url=f"{_GITHUB}/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml",
-        sha256="9781b39c24f3f651bd6d6e41b561e04e4904bbdb6d4f8c7a6009df3a702dcd65",
+        url=f"{_GITHUB}/rancher/local-path-provisioner/v0.0.39/deploy/local-path-storage.yaml",
+        sha256="6e588dc255fea9799e13e5d34336fbd84fe1d9a9700acf61c6dd6138cc754103",
     ),
     METALLB: NamedAddon(
         images=[f"quay.io/metallb/{name}:v0.16.2" for name in ("controller", "speaker")],
@@ -143,3 +144,17 @@ NAMED_ADDONS = {
         values={"acme_email": _email, "args": _flags, "nginx": boolean, "node": dns_name, "version": _traefik_version},
     ),
 }
+# Calico 3.33 is tested with Kubernetes 1.35 to 1.37, and 3.32 with 1.34 to 1.36 (docs.tigera.io, system requirements).
+_OLDER_CALICO = NAMED_ADDONS[CALICO]._replace(
+    images=[f"quay.io/calico/{name}:v3.32.4" for name in ("cni", "kube-controllers", "node")],
+    url=f"{_GITHUB}/projectcalico/calico/v3.32.4/manifests/calico-vxlan.yaml",
+    sha256="42c67e4e268543ccc9b23bcf577315a5196c4abb08c0d7be25b35debae24c837",
+)
+ALL_RELEASES = (*NAMED_ADDONS.values(), _OLDER_CALICO)
+
+
+def release_for(name: str, kubernetes_version: str) -> NamedAddon:
+    """Return the newest release of an add-on that supports a Kubernetes version, or the newest for ""."""
+    if name == CALICO and is_before(kubernetes_version, (1, 35)):
+        return _OLDER_CALICO
+    return NAMED_ADDONS[name]

@@ -123,7 +123,7 @@ def known_registries(addon: Addon) -> set[str]:
     The images of a chart are unknown. So are those of a kustomization, which can rename them.
     """
     if addon.is_named:
-        return {image.partition("/")[0] for image in addon.named_images}
+        return {image.partition("/")[0] for image in addon.named_images()}
     try:
         documents = load([local_path(path) for path in addon.src], list(addon.definition) or None, select=_plain_files)
     except InputError:  # `sources` or the build reports it.

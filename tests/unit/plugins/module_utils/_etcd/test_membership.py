@@ -112,7 +112,7 @@ def test_the_steps_until_a_host_votes(cluster, name, number, has_data, expected)
             "m3",
             3,
             "etcd 3.6.10: no member can be added while another is down (etcd#21667; fixed in 3.6.11); down: m10 "
-            "(expected all members up, the dead one removed, or an upgrade to 3.6.14 first)",
+            "(expected all members up, the dead one removed, or an upgrade to 3.6.18 first)",
             id="a version that cannot, E22",
         ),
         pytest.param(

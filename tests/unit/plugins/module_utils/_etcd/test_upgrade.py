@@ -84,7 +84,7 @@ def test_a_downgrade_is_enabled_once_and_canceled_if_obsolete(running, target, e
             OLD,
             "3.7.3",
             "etcd_version: 3.7.3 is more than one minor version above 3.5 on m1, m2, m3 "
-            "(expected one minor version at a time: 3.6.14 first)",
+            "(expected one minor version at a time: 3.6.18 first)",
             id="two minor versions at once",
         ),
         pytest.param(
@@ -101,7 +101,7 @@ def test_a_downgrade_is_enabled_once_and_canceled_if_obsolete(running, target, e
             "fixed in 3.6.11); "
             "an update of a member's URL may promote a learner (etcd#21736; fixed in 3.6.12); "
             "read access to one key reveals changes of later keys (CHANGELOG-3.6; fixed in 3.6.14) "
-            "(expected 3.6.11 or newer on every member: upgrade to 3.6.14 first)",
+            "(expected 3.6.11 or newer on every member: upgrade to 3.6.18 first)",
             id="3.6 too old for 3.7",
         ),
         pytest.param(

@@ -60,7 +60,7 @@ def test_the_newest_patches_have_no_known_issues(text):
         pytest.param(
             "3.6.4",
             "etcd_version: 3.6.4 is not safe: a snapshot that arrives during defragmentation corrupts the member "
-            "(etcd#20650; fixed in 3.6.5) (expected 3.6.14)",
+            "(etcd#20650; fixed in 3.6.5) (expected 3.6.18)",
             id="the last version of a range",
         ),
         pytest.param(
@@ -69,7 +69,7 @@ def test_the_newest_patches_have_no_known_issues(text):
             id="a distribution's",
         ),
         pytest.param(
-            "3.6", 'etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)', id="a line"
+            "3.6", 'etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.18)', id="a line"
         ),
     ],
 )
@@ -96,7 +96,7 @@ def test_issues_are_filtered_by_effect():
 def test_an_old_version_adds_no_member_while_another_is_down_e22():
     expected = (
         "etcd 3.6.10: no member can be added while another is down (etcd#21667; fixed in 3.6.11); down: m3 "
-        "(expected all members up, the dead one removed, or an upgrade to 3.6.14 first)"
+        "(expected all members up, the dead one removed, or an upgrade to 3.6.18 first)"
     )
 
     assert expected == str(add_problem(Version(3, 6, 10), ["m3"]))

@@ -154,19 +154,24 @@ def test_an_image_with_another_digest_is_missing_unless_it_comes_from_a_bundle(s
 
 
 @pytest.mark.parametrize(
-    ("source", "tag", "suffix", "warnings"),
-    [("urls", "v0.8.1", f"@{PIN}", 0), ("local", "v0.8.1", ":v0.8.1", 0), ("urls", "other", ":v0.8.1", 1)],
+    ("source", "version", "tag", "suffix", "warnings"),
+    [
+        ("urls", "1.34.0", "v0.9.2", f"@{PIN}", 0),
+        ("local", "1.34.0", "v0.9.2", ":v0.9.2", 0),
+        ("local", "1.33.9", "v0.8.1", ":v0.8.1", 0),
+        ("urls", "1.34.0", "other", ":v0.9.2", 1),
+    ],
 )
-def test_metrics_server_has_the_digest_or_a_warning(host, monkeypatch, source, tag, suffix, warnings):
+def test_metrics_server_has_the_digest_or_a_warning(host, monkeypatch, source, version, tag, suffix, warnings):
     name, sent = "registry.k8s.io/metrics-server/metrics-server", []
     module = metrics_server.work.__module__
     monkeypatch.setattr(f"{module}.send", lambda *_args: "")
     monkeypatch.setattr(f"{module}.issue_certificate", lambda _host: {})
     monkeypatch.setattr(f"{module}.install", lambda _host, items, _timeout: sent.extend(items) or items)
-    monkeypatch.delitem(PINS, f"{name}:v0.8.1", raising=False)
+    monkeypatch.delitem(PINS, f"{name}:v0.9.2", raising=False)
     downloads = PRESET._replace(image_digests={f"{name}:{tag}": PIN}).as_option()
 
-    host.run_module(metrics_server, source=source, downloads=downloads)
+    host.run_module(metrics_server, source=source, version=version, downloads=downloads)
 
     assert f'"image": "{name}{suffix}"' in json.dumps(sent)
     assert warnings == len(host.warnings)

@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import US
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import items, kube_object, manifest
 
 STAGED = f"{STAGING}/kubernetes-v1.34.3"
-METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.8.1"
+METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.9.2"
 
 
 def stage(host, source="urls", version="v1.34.3"):

@@ -77,6 +77,18 @@ def made(entry, kind, live=(), **site):
     return next(value for value in resolve(parse_addons([entry])[0], site).definition if value["kind"] == kind)
 
 
+@pytest.mark.parametrize(("version", "expected"), [("1.34.9", "v3.32.4"), ("1.35.0", "v3.33.1")])
+def test_calico_is_the_newest_that_supports_the_cluster(tmp_path, version, expected):
+    downloads = addon_downloads(["calico"], [version])
+    (tmp_path / "bundle.json").write_text('{"architecture": "x86_64", "system": "", "packages": [], "checksums": {}}')
+
+    with pytest.raises(InputError, match=f"no .*quay.io/calico/node:{expected}"):
+        resolve(parse_addons(["calico"])[0], Site(bundle_dir=str(tmp_path), kubernetes_version=version))
+
+    assert {expected} == {image.partition(":")[2] for image in downloads["images"]}
+    assert [expected] == [url.split("/")[5] for url in downloads["manifests"]]
+
+
 def traefik(**values):
     return {"name": "traefik", "values": values}
 

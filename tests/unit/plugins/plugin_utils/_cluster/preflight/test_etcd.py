@@ -52,7 +52,7 @@ def reported(hostvars, groups=None, more=None):
                     "inventory",
                     "etcd_version",
                     '"3.6.99.1" is not an etcd version',
-                    "three numbers such as 3.6.14",
+                    "three numbers such as 3.6.18",
                 )
             ],
             id="a version that does not exist",
@@ -60,7 +60,7 @@ def reported(hostvars, groups=None, more=None):
         pytest.param(
             {"etcd_version": 3.6, "etcd_extra_flags": {"initial-cluster": "", "experimental-old": 1}},
             [
-                ("inventory", "etcd_version", '"3.6" is not an etcd version', "three numbers such as 3.6.14"),
+                ("inventory", "etcd_version", '"3.6" is not an etcd version', "three numbers such as 3.6.18"),
                 ("inventory", "etcd_extra_flags", "--initial-cluster", "no flag that sets the cluster identity"),
             ],
             id="a number for a version",
