@@ -75,15 +75,36 @@ def disabled_selinux_boolean(host: Host, names: Sequence[str]) -> str:
 
 def runtime_packages(host: Host) -> list[str]:
     """Return the missing packages that containers need in the Red Hat family."""
-    system, kernel, packages = read_release(host), os.uname().release, []
-    if system["family"] == "redhat" and has_selinux(host) and host.run(["rpm", "--query", "container-selinux"]).rc:
-        packages.append("container-selinux")
-    # Cloud images lack br_netfilter (kops#17915). A container has no modules at all, and cannot load any.
-    modules = host.read(f"/lib/modules/{kernel}/modules.dep") if host_facts.is_rhel_10(system) else ""
-    if modules and "/br_netfilter.ko" not in modules and not host.exists("/proc/sys/net/bridge"):
-        flavor = "kernel-uek" if "uek" in kernel else "kernel"  # Oracle Linux has both.
-        packages.append(f"{flavor}-modules-extra-{kernel}")
+    is_confined = read_release(host)["family"] == "redhat" and has_selinux(host)
+    lacks_policy = is_confined and host.run(["rpm", "--query", "container-selinux"]).rc
+    return (["container-selinux"] if lacks_policy else []) + kernel_packages(host)
+
+
+def kernel_packages(host: Host) -> list[str]:
+    """Return the missing packages with br_netfilter, for the running kernel and for those that a boot would prefer.
+
+    The cloud images of RHEL 10 lack that module (kops#17915). A container has no modules at all, and cannot load any.
+    """
+    running = os.uname().release
+    if not host_facts.is_rhel_10(read_release(host)) or not host.exists(f"/lib/modules/{running}/modules.dep"):
+        return []
+    installed = (path.split("/")[-2] for path in host.glob("/lib/modules/*/vmlinuz"))
+    kernels = sorted(kernel for kernel in installed if _numbers(kernel) > _numbers(running))
+    if not host.exists("/proc/sys/net/bridge"):
+        kernels.insert(0, running)
+    packages = []
+    for kernel in kernels:
+        modules = "".join(host.read(f"/lib/modules/{kernel}/modules.{kind}") for kind in ("dep", "builtin"))
+        if "/br_netfilter.ko" not in modules:
+            release, dummy, variant = kernel.partition("+")  # such as 64k or debug
+            name = ["kernel", "uek" if "uek" in kernel else "", variant, "modules-extra", release]
+            packages.append("-".join(filter(None, name)))
     return packages
+
+
+def _numbers(kernel: str) -> list[int]:
+    """Return the numbers before the name of the distribution, as in 6.12.0-55.9.1.el10_0.x86_64."""
+    return [int(number) for number in re.findall(r"\d+", kernel.partition(".el")[0])]
 
 
 def kubelet_resolver(host: Host) -> dict[str, str]:

@@ -26,7 +26,7 @@ DNF_NO_EXCLUDES = "--setopt=disable_excludes=all,*"
 _APT = ("apt-get", "--yes", "--quiet", f"-oDPkg::Options::={KEEP_FILES}", "-oAcquire::Retries=3")
 _DNF = ("dnf", "--assumeyes", "--quiet")
 _LOCKED = re.compile(r"Could not get lock|Unable to (acquire|lock)|was locked by another process")
-_NO_MATCH = re.compile(r"No match|^exit code 1$", re.MULTILINE)  # With --quiet, list of dnf 5 prints nothing.
+_NO_MATCH = re.compile(r"No match|find a match|^exit code 1$", re.MULTILINE)  # A quiet list of dnf 5 prints nothing.
 _APT_ROW = re.compile(r"^Inst ([^\s:]+)\S* (?:\[\S+\] )?\((\S+)", re.MULTILINE)  # Inst NAME [OLD] (NEW ...)
 _DNF_ROW = re.compile(r"^(\S+)\.\w+\s+(\d\S*)", re.MULTILINE)  # NAME.ARCH VERSION REPOSITORY
 _ATTEMPTS = 3
@@ -97,6 +97,10 @@ class PackageManager:
             return Problem(
                 "restic", "in no repository of the host", "that package from EPEL; run dnf install epel-release"
             )
+        modules = [name for name in packages if re.match(r"kernel-.*modules-extra-", name)]
+        if modules and _NO_MATCH.search(error):  # Rocky and Alma withdraw them after each minor release.
+            expected = "a kernel for which they have this package; run dnf upgrade, reboot the host, and repeat the run"
+            return Problem(", ".join(modules), "in none of the host's repositories", expected)
         port = self._downloads.proxy.url.rpartition(":")[2]
         if port and re.search(rf"\b407 +Proxy|\b401 +Unauthorized \[IP: \S+ {port}\]", error):  # tinyproxy returns 401
             return self._downloads.proxy_login_problem()

@@ -18,6 +18,7 @@ from ..._downloads.host.artifacts import check_archive, check_image, host_archiv
 from ..._downloads.mirrors import HEADER, HOSTS_DIR, Downloads
 from ..._etcd.install import package_names
 from ..._kubeadm.paths import KUBELET_CONF
+from ..._linux.distribution import kernel_packages
 from ..._linux.host import Host
 from ..._packages.host.packages import PackageManager, uses_apt
 
@@ -38,6 +39,8 @@ def check_sources(host: Host, downloads: Downloads, sources: Mapping[str, Any]) 
     checks += [partial(check_image, host, downloads, image) for image in images]
     versions: dict[str, str] = {}
     checks.append(partial(_check_packages, host, downloads, sources, versions))
+    if sources.get("kernel_modules"):
+        checks.append(partial(_check_kernel_packages, host, downloads))
     with ThreadPoolExecutor(len(checks)) as pool:
         found = [problem for problems in pool.map(_problems, checks) for problem in problems]
     problems: dict[tuple[str, ...], Problem] = {}
@@ -79,6 +82,11 @@ def _check_packages(host: Host, downloads: Downloads, sources: Mapping[str, Any]
             problems.append(Problem("kube_source", problem.found, expected))
     if problems:
         raise InputError(problems)
+
+
+def _check_kernel_packages(host: Host, downloads: Downloads) -> None:
+    if names := kernel_packages(host):
+        PackageManager(host, downloads).check(names)
 
 
 def _is_missing(host: Host, entry: Mapping[str, Any]) -> bool:

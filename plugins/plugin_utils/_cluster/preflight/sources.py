@@ -17,9 +17,18 @@ _NETWORK_SETTINGS = ("kube_http_proxy", "kube_mirror_ca", "kube_mirrors")
 
 def host_sources(topology: Topology, host: ClusterHost, has_local_proxy: bool) -> dict[str, Any]:
     """Return the archives, images and packages of a host. Omit what depends on an invalid setting."""
-    source, version = topology.settings["kube_source"], topology.settings["kube_version"]
-    if source not in ("packages", "urls") or any(host.settings[name] is None for name in _NETWORK_SETTINGS):
+    if any(host.settings[name] is None for name in _NETWORK_SETTINGS):
         return {}
+    sources: dict[str, Any] = {}
+    if host.name in topology.kubeadm_nodes and CONTAINER_RUNTIME not in topology.unmanaged(host):
+        sources["kernel_modules"] = True  # No bundle has them.
+    if topology.settings["kube_source"] in ("packages", "urls"):
+        sources |= _downloads(topology, host, has_local_proxy)
+    return sources
+
+
+def _downloads(topology: Topology, host: ClusterHost, has_local_proxy: bool) -> dict[str, Any]:
+    source, version = topology.settings["kube_source"], topology.settings["kube_version"]
     sources: dict[str, Any] = {"archives": [], "images": [], "packages": {}, "source": source}
     is_load_balancer = topology.uses_keepalived and host.name in topology.load_balancers
     roles = []

@@ -10,9 +10,11 @@ import shutil
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._bootstrap.host.info import node_files
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import proxy_mode
 from ansible_collections.quorum.kube.plugins.module_utils._linux import info
 from ansible_collections.quorum.kube.plugins.module_utils._linux.distribution import read_release
+from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.sources import check_sources
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import copy_file
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_runtime_info,
@@ -129,6 +131,55 @@ def test_oracle_linux_gets_the_modules_of_its_own_kernel(host, monkeypatch):
     boot(host, "oracle10", {f"/lib/modules/{kernel}/modules.dep": CLOUD_MODULES})
 
     assert [f"kernel-uek-modules-extra-{kernel}"] == host.run_module(container_runtime_info)["system_packages"]
+
+
+@pytest.fixture
+def rocky(host, monkeypatch):
+    """A cloud image of Rocky Linux 10.0."""
+    kernel = "6.12.0-55.9.1.el10_0.x86_64"
+    monkeypatch.setattr(os, "uname", lambda: os.uname_result(("Linux", "n1", kernel, "", "x86_64")))
+    boot(host, "rocky10", {f"/lib/modules/{kernel}/modules.dep": CLOUD_MODULES})
+    return host
+
+
+@pytest.mark.parametrize(
+    ("kernel", "files", "expected"),
+    [
+        ("6.12.0-124.8.1.el10_1.x86_64", ["vmlinuz"], ["kernel-modules-extra-6.12.0-124.8.1.el10_1.x86_64"]),
+        ("6.12.0-124.8.1.el10_1.x86_64+rt", ["vmlinuz"], ["kernel-rt-modules-extra-6.12.0-124.8.1.el10_1.x86_64"]),
+        ("6.12.0-124.8.1.el10_1.x86_64", ["vmlinuz", "modules.dep"], []),
+        ("6.12.0-124.8.1.el10_1.x86_64", ["vmlinuz", "modules.builtin"], []),
+        ("6.12.0-124.8.1.el10_1.x86_64", ["leftover"], []),
+        ("6.12.0-55.el10.x86_64", ["vmlinuz"], []),
+    ],
+    ids=["newer", "variant", "installed", "built in", "removed", "older"],
+)
+def test_the_kernel_of_the_next_boot_gets_its_modules_too(rocky, kernel, files, expected):
+    rocky.write("/proc/sys/net/bridge/bridge-nf-call-iptables", "1")
+    for name in files:
+        rocky.write(f"/lib/modules/{kernel}/{name}", "kernel/net/bridge/br_netfilter.ko.xz:")
+
+    assert expected == rocky.run_module(container_runtime_info)["system_packages"]
+
+
+@pytest.mark.parametrize(
+    ("dnf", "advice"),
+    [
+        ("true", []),
+        (
+            "echo Error: No matching Packages to list >&2; exit 1",
+            ["run dnf upgrade, reboot the host, and repeat the run"],
+        ),
+        ("echo Error: Failed to download metadata >&2; exit 1", ["check its package sources, or set kube_http_proxy"]),
+    ],
+)
+def test_preflight_advises_an_update_if_the_modules_of_the_kernel_are_withdrawn(rocky, dnf, advice):
+    rocky.add_script("dnf", dnf)
+
+    problems = check_sources(rocky, Downloads(), {"kernel_modules": True})["problems"]
+
+    assert advice == [expected.partition("; ")[2] for _place, _found, expected in problems]
+    assert ["kernel-modules-extra-6.12.0-55.9.1.el10_0.x86_64"] == [call.split()[-1] for call in rocky.calls]
 
 
 def test_an_upgraded_binary_gets_the_label_of_its_path(host):

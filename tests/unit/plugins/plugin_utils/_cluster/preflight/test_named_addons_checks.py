@@ -135,3 +135,8 @@ def test_each_node_that_sends_backups_needs_the_package_restic(variables, expect
     options = host_options(inventory(**variables))
 
     assert expected == [name for name in ("m1", "n1") if "restic" in options[name]["sources"]["packages"]]
+
+
+@pytest.mark.parametrize("source", ["urls", "packages", "local"])
+def test_each_node_checks_the_modules_of_its_kernel(source):
+    assert host_options(inventory(kube_source=source))["n1"]["sources"]["kernel_modules"]
