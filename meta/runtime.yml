@@ -7,6 +7,7 @@ plugin_routing:
     internal.api_server_update: &module
       action_plugin: quorum.kube.internal.config_files
     internal.backup_repository: *module
+    internal.backup_upload: *module
     internal.bundle_download: *module
     internal.bundle_source: *module
     internal.certificate_timer: *module
@@ -107,6 +108,7 @@ action_groups:
     - quorum.kube.internal.api_server_update
     - quorum.kube.internal.backup_file
     - quorum.kube.internal.backup_repository
+    - quorum.kube.internal.backup_upload
     - quorum.kube.internal.bundle_download
     - quorum.kube.internal.bundle_source
     - quorum.kube.internal.certificate_timer

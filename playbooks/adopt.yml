@@ -49,6 +49,13 @@
       block:
         - name: Save the backup
           ansible.builtin.import_tasks: tasks/backup.yml
+
+        - name: Show the result
+          quorum.kube.internal.result:
+            text: "{{ __backup_file.msg if __backup_file.complete | default(false) else '' }}"
+            failure: "{{ '' if __backup_file.complete | default(false) else __backup_file.msg }}"
+          when: __backup_file is not skipped
+          failed_when: not __backup_file.complete | default(false)
       rescue:
         - name: Save why the backup has failed
           ansible.builtin.set_fact:

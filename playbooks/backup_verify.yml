@@ -1,5 +1,6 @@
 ---
-# Checks that the vault password opens a backup, that the file is intact, and that its keys are usable. Connects to no host. See docs/backup.md.
+# Checks that the vault password opens a backup, that the file is intact, and that its keys decrypt its Secrets.
+# Connects to no host. See docs/backup.md.
 #   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir), or `repository`,
 #                     which also reads all data of the volumes
 - name: Check the settings of Ansible
@@ -21,11 +22,14 @@
         step: read
         topology: "{{ __topology }}"
         newest: true
+        check_secrets: "{{ not __needs_only_etcd_ca | default(false) }}"
       register: __restore_file
 
     - name: Show the content
       quorum.kube.internal.result:
-        text: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"
+        text: >-
+          {{ [__restore_file.summary ~ (', with the etcd CA' if __restore_file.has_etcd_ca else ''), __restore_file.key_check]
+             | select | join('; ') }}
 
     # A file can be verified where no repository is reachable, unless that leaves no way to open those of the volumes.
     - name: Verify the data in the repositories of the volumes

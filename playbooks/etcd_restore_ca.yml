@@ -3,6 +3,7 @@
 #   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir)
 - name: Verify the backup
   ansible.builtin.import_playbook: backup_verify.yml
+  vars: {__needs_only_etcd_ca: true}
 
 - name: Restore the etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"

@@ -11,6 +11,7 @@
   become: true
   any_errors_fatal: true
   tags: always
+  vars_files: [vars/node_volumes.yml]
   vars:
     ansible_ssh_transfer_method: piped
   pre_tasks:
@@ -44,7 +45,8 @@
     - name: Get the volumes of the node
       quorum.kube.internal.volumes_info:
         data_dir: "{{ __topology.by_name[inventory_hostname].data_dir }}"
-      when: __topology.by_name[inventory_hostname].node_name in __restore_file.backup.volumes | map(attribute='node')
+        sftp_url: "{{ __sftp_url }}"
+      when: __sftp_url | length > 0 or __topology.by_name[inventory_hostname].node_name in __restore_file.backup.volumes | map(attribute='node')
       register: __node_volumes
       ignore_unreachable: true
       any_errors_fatal: false
@@ -69,3 +71,7 @@
 
 - name: Restore the cluster, or in check mode only run preflight
   ansible.builtin.import_playbook: "{{ 'plays/preflight.yml' if ansible_check_mode else 'plays/restore.yml' }}"
+
+- name: Check the result
+  ansible.builtin.import_playbook: plays/volumes_left.yml
+  vars: {__volumes: "{{ __restore.volumes }}"}

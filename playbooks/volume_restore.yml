@@ -14,6 +14,7 @@
   become: true
   any_errors_fatal: false
   tags: always
+  vars_files: [vars/node_volumes.yml]
   vars:
     ansible_ssh_transfer_method: piped
   tasks:
@@ -37,6 +38,7 @@
     - name: Get the volumes of the node
       quorum.kube.internal.volumes_info:
         data_dir: "{{ __topology.by_name[inventory_hostname].data_dir }}"
+        sftp_url: "{{ __sftp_url }}"
       register: __node_volumes
       failed_when: false
       ignore_unreachable: true
@@ -63,15 +65,5 @@
   ansible.builtin.import_playbook: plays/end.yml
 
 - name: Check the result
-  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
-  gather_facts: false
-  any_errors_fatal: true
-  tags: always
-  vars:
-    ansible_ssh_transfer_method: piped
-  tasks:
-    - name: Fail if a volume is left behind
-      quorum.kube.internal.result:
-        failure: "{{ __volume_plan.volumes.failure }}"
-      run_once: true
-      when: __volume_plan.volumes.failure | length > 0
+  ansible.builtin.import_playbook: plays/volumes_left.yml
+  vars: {__volumes: "{{ __volume_plan.volumes }}"}

@@ -36,10 +36,13 @@
         dest: "{{ password }}"
         mode: "0600"
 
-    - name: Send the etcd CA to the repository
-      ansible.builtin.include_tasks: ../default/steps/run.yml
-      vars:
-        arguments: [quorum.kube.backup, "--vault-password-file={{ password }}"]
+    - name: Run the backups of all nodes at once, as their timers could
+      ansible.builtin.shell:
+        cmd: >-
+          set -o pipefail; printf '%s\n' {{ groups.kube_control_plane | join(' ') }}
+          | xargs -P0 -I@ {{ lab_command }} exec @ -- systemctl start quorum-kube-backup
+        executable: /bin/bash
+      changed_when: true
 
     - name: Create a Secret
       kubernetes.core.k8s:
@@ -79,19 +82,21 @@
       register: before
       changed_when: false
 
-    - name: Run the backups of all nodes at once, as their timers could
-      ansible.builtin.shell:
-        cmd: >-
-          set -o pipefail; printf '%s\n' {{ groups.kube_control_plane | join(' ') }}
-          | xargs -P0 -I@ {{ lab_command }} exec @ -- systemctl start quorum-kube-backup
-        executable: /bin/bash
-      changed_when: true
+    # No timer is started from here on, so the restore can have the new claim only from this run.
+    - name: Back up the cluster, its etcd CA and its volumes, which fails only for the hand-made volume
+      ansible.builtin.include_tasks: ../default/steps/run.yml
+      vars:
+        arguments: [quorum.kube.backup, "--vault-password-file={{ password }}"]
+        rejected: "1 volume not saved: default/uploads"
 
-    - name: Run the backups of the volumes, also on the nodes that have none
-      ansible.builtin.command:
-        cmd: "{{ lab_command }} exec {{ item }} -- systemctl start quorum-kube-backup-volumes"
-      loop: "{{ groups.kube_control_plane + groups.kube_node }}"
-      changed_when: true
+    - name: Verify that it has saved the claim that was created just before
+      ansible.builtin.assert:
+        that:
+          - "'has sent the cluster to kube_backup_repository' in ran.stdout"
+          - "'the repository has the etcd CA, too' in ran.stdout"
+          - ran.stdout is search('ledger/ledger on master-[0-9]. in a backup of')
+        fail_msg: "{{ ran.stdout[-4000:] }}{{ ran.stderr }}"
+        quiet: true
 
     - name: Verify that no backup of the volumes has had to follow links
       ansible.builtin.command:

@@ -1,5 +1,6 @@
 ---
 # Saves the backup file, and registers __backup_file on the member that has saved it. The play needs vars/etcd.yml.
+# The caller shows its `msg`, which no_log hides, and fails unless it is `complete`.
 - name: Get the keys and the configuration
   quorum.kube.internal.cluster_backup_info:
   register: __backup_source
@@ -51,10 +52,3 @@
     - name: Configure Git to ignore the backups
       quorum.kube.internal.git_ignore:
         paths: ["{{ __topology.backup_dir }}/{{ __topology.cluster_name }}-*Z.vault"]
-
-    # no_log has hidden the message.
-    - name: Show the result
-      quorum.kube.internal.result:
-        text: "{{ __backup_file.msg if __backup_file.complete | default(false) else '' }}"
-        failure: "{{ '' if __backup_file.complete | default(false) else __backup_file.msg }}"
-      failed_when: not __backup_file.complete | default(false)

@@ -98,6 +98,7 @@ CASES = [
     case("backup_repository", [f"{STATE}/backup-volumes.json"], **VOLUMES),
     case("backup_repository", upload_volumes=True, **VOLUMES),
     case("backup_repository", [f"{UNITS}/quorum-kube-backup-volumes.timer", "/var/cache/quorum.kube/restic/index"]),
+    case("backup_upload", {"/etc/quorum.kube/backup.json": '{"repository": {"url": "/a"}}'}, job="cluster", url="/a"),
     case("bundle_download", directory="/bundle", version=VERSION, images=["registry.example.com/app:1"]),
     case(
         "bundle_source",
@@ -237,7 +238,7 @@ CASES = [
 ]
 
 READING_STEPS = {
-    "backup_file": {"plan_backup", "read", "read_etcd_ca", "verify_volumes", "plan_restore", "prune"},
+    "backup_file": {"plan_backup", "read", "read_etcd_ca", "result", "verify_volumes", "plan_restore", "prune"},
     "kubeadm_endpoint": {"verify", "check", "probe"},
 }
 """These do the same in check mode as in a real run, except prune, whose check mode test_repository.py tests."""

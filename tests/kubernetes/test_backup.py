@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import io
 import json
 import os
 import subprocess
@@ -13,6 +14,10 @@ import sys
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, SavedFile
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.archive import Content
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.checks import check_secrets
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.secret_keys import key_problems
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 
@@ -35,6 +40,14 @@ def secret_samples(plane, directory):
     return json.loads(report)["secret_samples"]
 
 
+def verify(config, snapshot):
+    """Check the Secrets as the playbook backup_verify does."""
+    cluster = {"apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": "/keys.yaml"}]}}
+    backup = Backup("20270101T000000Z", {"cluster_name": "example"}, "", cluster, {}, [], {}, "", 1, len(snapshot))
+    content = Content(backup, [SavedFile("/keys.yaml", 0o600, base64.b64encode(config).decode())], {})
+    return check_secrets(content, io.BytesIO(snapshot))
+
+
 @pytest.mark.parametrize("provider", ["secretbox", "aescbc", "aesgcm"])
 def test_only_the_keys_of_the_api_server_fit_its_snapshot(binaries, tmp_path, provider):
     config = encryption_config(provider)
@@ -42,6 +55,7 @@ def test_only_the_keys_of_the_api_server_fit_its_snapshot(binaries, tmp_path, pr
     with ControlPlane(binaries, scheduler=False, encryption_config=tmp_path / "encryption.yaml") as plane:
         must(plane.client.request("POST", SECRETS, {"metadata": {"name": "a"}, "stringData": {"a": "x" * 300}}))
         samples = secret_samples(plane, tmp_path)
+        snapshot = (tmp_path / "etcd.db").read_bytes()
         must(plane.client.request("DELETE", f"{SECRETS}/a"))
         after_deletion = secret_samples(plane, tmp_path)
 
@@ -51,3 +65,6 @@ def test_only_the_keys_of_the_api_server_fit_its_snapshot(binaries, tmp_path, pr
         [problem.found for problem in key_problems("", each, samples, "")] for each in configs
     ]
     assert {} == after_deletion
+    assert "its keys decrypt its Secrets" == verify(config, snapshot)
+    with pytest.raises(InputError, match=other[0]):
+        verify(configs[1], snapshot)

@@ -12,6 +12,7 @@ import json
 import os
 import secrets
 import select
+import shutil
 import signal
 import socket
 import socketserver
@@ -37,9 +38,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kube_api imp
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.proxies import client_options, open_connection
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import kubeconfig
+from ansible_collections.quorum.kube.plugins.modules.internal import volumes_info
 from ansible_collections.quorum.kube.plugins.plugin_utils._run.tunnel import route
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.faults import node
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 pytestmark = pytest.mark.skipif(
     "OPENSSH_SERVER" not in os.environ or os.geteuid() != 0, reason="needs root, and the sshd of make kubernetes"
@@ -117,6 +120,7 @@ def sshd(directory, module_port):
         "sshd_config": [
             *(f"ListenAddress {address}:{port}" for address in ("127.0.0.1", f"{NETWORK}.2", f"{NETWORK}.3")),
             *(f"HostKey {directory}/host", f"AuthorizedKeysFile {directory}/user.pub", "PidFile none"),
+            "Subsystem sftp internal-sftp",
             *("PermitRootLogin yes", "StrictModes no", f"Match LocalAddress {NETWORK}.0/24", "DisableForwarding yes"),
         ],
         "known_hosts": [f"* {(directory / 'host.pub').read_text()}"],
@@ -346,3 +350,23 @@ def test_each_task_that_calls_the_api_works_through_the_first_node_that_is_ready
     assert {"from-gate", "from-helm"} <= {each["metadata"]["name"] for each in config_maps}
     assert f"https://{ENDPOINT}:8443" in (tmp_path / "example-bob.conf").read_text()
     eventually(lambda: not relays())
+
+
+@pytest.mark.parametrize(
+    ("key", "known_hosts", "expected"),
+    [
+        ("user", "known_hosts", ""),
+        ("host", "known_hosts", "Permission denied"),
+        ("user", "none", "Host key verification"),
+    ],
+)
+def test_the_plan_of_a_restore_learns_whether_a_node_can_use_its_sftp_server(
+    sshd, directory, tmp_path, key, known_hosts, expected
+):
+    host = FakeHost(tmp_path)
+    options = f"-F /dev/null -oIdentitiesOnly=yes -i {directory / key} -oUserKnownHostsFile={directory / known_hosts}"
+    host.add_script("ssh", f'exec {shutil.which("ssh")} {options} "$@"')
+
+    error = host.run_module(volumes_info, sftp_url=f"sftp://deploy@127.0.0.1:{sshd}//srv")["login_error"]
+
+    assert (bool(expected), True) == (bool(error), expected in error), error

@@ -33,7 +33,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import 
 from ansible_collections.quorum.kube.plugins.modules.internal import backup_repository
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import etcd_ca, prune
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
-from ansible_collections.quorum.kube.tests.playbooks.test_backup import CA, Project
+from ansible_collections.quorum.kube.tests.playbooks.test_backup import CA, STUB, Project
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -152,6 +152,7 @@ def test_three_nodes_share_a_repository_from_which_the_controller_reads(binaries
     argv = ["ansible-playbook", "-vvv", "-ihosts.yml", "quorum.kube.backup_verify", "-ekube_restore_from=repository"]
     output = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
     assert (True, False) == (f"{backup.name}: Kubernetes" in output, PASSWORD in output), output[-3000:]
+    assert "; it has no encrypted Secret" in output
 
     # A new cluster with the same name expires no backup of the old one, and is not restored in its place.
     assert "" == upload.run(new_node("new", keys=shared_keys(), keep={"last": 1}))
@@ -291,6 +292,7 @@ def test_the_playbook_backup_adds_the_etcd_ca_to_the_backups_of_the_nodes(new_no
     assert "" == upload.run(new_node("m1"))
     source, project = Repository(str(tmp_path / "repository"), PASSWORD, {}), Project(tmp_path / "project")
     project.set_cluster(ca_cert_hash=reader.read(source, "latest").backup.ca_cert_hash)
+    project.replace("modules/internal/backup_upload.py", STUB % ("", {"is_sent": True}))  # The node has sent it above.
     variables = {"kube_backup_repository": source.url, "kube_backup_repository_password": PASSWORD}
     (project.directory / "repository.yml").write_text(yaml.safe_dump(variables))
     secret = (project.directory / CA / "ca.key").read_text().splitlines()[1]

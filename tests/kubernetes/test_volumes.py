@@ -36,10 +36,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._identity.host.identity import IDENTITY
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import CA_CERT
-from ansible_collections.quorum.kube.plugins.modules.internal import volume_restore
+from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service
+from ansible_collections.quorum.kube.plugins.modules.internal import backup_upload, volume_restore
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.addons import named
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import prune
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import repository as reader
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.uploads import Uploads, report
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.volume_storage import VolumeStorage
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
@@ -128,6 +130,21 @@ def test_a_snapshot_has_neither_excluded_claims_nor_old_directories(original):
 
 def test_a_snapshot_has_the_size_of_each_volume(original):
     assert size_in(original[1], DB) >= len("saved of shop/db")
+
+
+def test_a_claim_that_is_created_just_before_a_backup_is_in_the_repository(node, storage, monkeypatch):
+    """The program of the timer runs in the place of systemd."""
+    monkeypatch.setattr(Service, "systemctl", lambda _service, _verbs: volume_upload.run(node))
+    new = directory("shop/new", 4)
+    node.write(f"{new}/rows", "written just now")
+    topology = cluster(kube_volume_repository=str(storage), kube_backup_repository_password=PASSWORD)[0]
+
+    sent = node.run_module(backup_upload, job="volumes", url=of_node(storage).url)
+    lines, failures = report(Uploads(topology, "", {}, {"n1": sent}), [Volume("shop/new", "n1", new)], [])
+
+    assert (["volumes:", "  shop/new on n1: in a backup of 0 min ago"], []) == (lines, failures)
+    dumped = reader.small_file(of_node(storage), listing(of_node(storage))[-1].id, node.path(f"{new}/rows")[1:])
+    assert b"written just now" == dumped
 
 
 def test_a_restore_keeps_files_owners_and_modes_and_closes_the_parent(node, restore):

@@ -367,11 +367,11 @@ def test_no_playbook_imports_a_second_frame(path):
 def test_each_playbook_ends_with_a_result(name):
     """The gate's last task prints its report."""
     files = [f"{name}.yml", *(file for file, _variables in imports(PLAYBOOKS / f"{name}.yml"))]
-    if name == "backup":
-        files.append("tasks/backup.yml")
     text = "".join((PLAYBOOKS / file).read_text(encoding="utf-8") for file in files)
 
-    assert re.search(r"internal\.(result|status):\n(?! +stage: before)|: (unmanaged|was_reset|prune|write)\n", text)
+    assert re.search(
+        r"internal\.(result|status):\n(?! +stage: before)|: (unmanaged|was_reset|prune|result|write)\n", text
+    )
 
 
 def test_site_has_no_play_that_can_never_run():

@@ -5,19 +5,19 @@
 
 from __future__ import annotations
 
-import io
 import json
 import time
 from pathlib import Path
-from typing import IO, Any
+from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 
 from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
-from ...module_utils._backup.repository import Repository
+from ...module_utils._backup.volumes import Volume
 from ...module_utils._base.errors import InputError, Problem, ProblemCollector
-from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, form, prune, repository
+from ...module_utils._base.log_text import excerpt
+from ...plugin_utils._cluster.backup import archive, checks, etcd_ca, prune, uploads
 from ...plugin_utils._cluster.backup.plan import (
     MIB,
     RestorePlan,
@@ -27,7 +27,8 @@ from ...plugin_utils._cluster.backup.plan import (
     plan_restore,
     saved_settings,
 )
-from ...plugin_utils._cluster.backup.volume_plan import VolumePlan, plan_missing
+from ...plugin_utils._cluster.backup.sources import cluster_repository, etcd_ca_of, newest_file, open_backup
+from ...plugin_utils._cluster.backup.volume_plan import SFTP_LOGIN, VolumePlan, plan_missing
 from ...plugin_utils._cluster.backup.volume_storage import VolumeStorage
 from ...plugin_utils._cluster.inventory.findings import abbreviate
 from ...plugin_utils._cluster.inventory.variables.confirmation import confirmation_problems
@@ -42,7 +43,10 @@ ARGUMENT_SPEC = {
     "step": {
         "type": "str",
         "required": True,
-        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "verify_volumes", "plan_restore", "upload", "prune"],
+        "choices": [
+            *("plan_backup", "save", "result", "read", "read_etcd_ca", "verify_volumes"),
+            *("plan_restore", "upload", "prune"),
+        ],
     },
     "topology": {"type": "dict", "required": True},
     "registered": {"type": "str"},
@@ -50,6 +54,8 @@ ARGUMENT_SPEC = {
     "backup": {"type": "dict"},
     "snapshot": {"type": "dict"},
     "etcd_ca": {"type": "dict"},
+    "saved": {"type": "dict"},
+    "check_secrets": {"type": "bool", "default": False},
     "newest": {"type": "bool", "default": False},
     "source": {"type": "str", "default": ""},
 }
@@ -66,52 +72,18 @@ def _is_typed(password: bytes) -> bool:
     return all(isinstance(secret, PromptVaultSecret) for _name, secret in secrets if secret.bytes == password)
 
 
-def _newest(topology: Values) -> Path | None:
-    return archive.newest_backup(Path(topology["backup_dir"]), topology["cluster_name"])
-
-
-def _open(options: Values, variables: Values) -> tuple[archive.Content, IO[bytes], str, str]:
-    """Return the parts of the backup, a value of `source` that selects it in a later step, and why it was chosen."""
-    topology = options["topology"]
-    if match := repository.SOURCE.fullmatch(options["source"] or topology["restore_from"]):
-        source = _repository(topology, variables)
-        found, reason = match[1] or "", ""
-        if not options["source"]:
-            found, reason = repository.find(source, topology["cluster_name"], found)
-        content = repository.read(source, found)
-        form.check_form(f"repository:{found[:8]}", content)
-        chunks = repository.snapshot_chunks(source, found, content.backup.snapshot_bytes)
-        return content, io.BufferedReader(archive.Stream(chunks)), f"repository:{found}", reason
-    path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
-    if not path.is_file():
-        expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
-        expected += "; or -e kube_restore_from=repository" if topology["backup_senders"] else ""
-        raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
-    reason = "kube_restore_from names it" if topology["restore_from"] else "it is the newest in kube_backup_dir"
-    content, snapshot = archive.read(path, [password for _name, password in _secrets()])
-    form.check_form(str(path), content)
-    return content, snapshot, "", f"chose {path}, because {reason}"
-
-
-def _etcd_ca(content: archive.Content, source: str, topology: Values, variables: Values) -> dict[str, str]:
-    """Return the CA of an external etcd, or {}. A repository has it apart from the backups of the nodes."""
-    if not source or content.backup.settings["etcd_mode"] != "external":
-        return dict(content.etcd_ca)
-    return etcd_ca.load(_repository(topology, variables), content.backup, [password for _name, password in _secrets()])
-
-
-def _repository(topology: Values, variables: Values) -> Repository:
-    """Return that of the first control plane node. The topology has validated the variables, but omits them."""
-    own, name = variables["hostvars"][topology["control_plane"][0]], "kube_backup_repository"
-    if not own.get(name):
-        raise InputError([Problem(name, "not set", "the restic repository with the backups")])
-    return Repository(plain(own[name]), plain(own[f"{name}_password"]), plain(own.get(f"{name}_env", {})))
+def _passwords() -> list[bytes]:
+    return [password for _name, password in _secrets()]
 
 
 def _registered(options: Values, variables: Values) -> Values:
     """Return the result of each host of the cluster; empty if it has none."""
     names = (host["name"] for host in options["topology"]["hosts"])
     return {name: plain(variables["hostvars"][name].get(options["registered"], {})) for name in names}
+
+
+def _outside_limit(topology: Values, variables: Values) -> set[str]:
+    return {*topology["control_plane"], *topology["nodes"]}.difference(variables["ansible_play_hosts_all"])
 
 
 class ActionModule(GuardedAction):
@@ -125,7 +97,7 @@ class ActionModule(GuardedAction):
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         writes = {"save": self._save, "upload": self._upload}
         others = {"read": self._read, "read_etcd_ca": self._read_etcd_ca, "prune": self._prune}
-        others["verify_volumes"] = self._verify_volumes
+        others |= {"result": self._result, "verify_volumes": self._verify_volumes}
         steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **others, **writes}
         result["changed"] = options["step"] in writes
         if result["changed"] and self._task.check_mode:
@@ -148,7 +120,7 @@ class ActionModule(GuardedAction):
         members = [name for name in members if "missing_snapshot_files" not in results[name]] or members
         plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()])
         password = dict(_secrets())[plan.vault_id]
-        previous = None if topology["backup_new_password"] else _newest(topology)
+        previous = None if topology["backup_new_password"] else newest_file(topology)
         checks.check_password(password, previous, self._retype if _is_typed(password) else None)
         for name in topology["control_plane"]:
             if errors[name] and results[name]:
@@ -160,6 +132,7 @@ class ActionModule(GuardedAction):
             *(["  the etcd CA"] if topology["etcd_mode"] == "external" else []),
             f"  the kubeadm configuration and these files from {plan.control_plane_host}:",
             *(f"    {SavedFile(*file).path}" for file in results[plan.control_plane_host]["files"]),
+            *uploads.planned_uploads(topology, uploads.cluster_sender(topology, plan.control_plane_host)),
         ]
         show("\n".join(lines))
         return {"plan": plan._asdict()}
@@ -201,32 +174,46 @@ class ActionModule(GuardedAction):
         message = f"saved {path}: etcd revision {backup.revision}, {size:.1f} MiB{incomplete}"
         if content.etcd_ca and topology["control_plane"][0] in topology["backup_senders"]:
             try:
-                etcd_ca.save(_repository(topology, variables), backup, content.etcd_ca, secret)
+                etcd_ca.save(cluster_repository(topology, variables), backup, content.etcd_ca, secret)
                 message += "; the repository has the etcd CA, too"
             except InputError as error:  # As in site, a repository that fails is a warning.
                 warn(f"the etcd CA is in the file, but not in the repository: {error}")
-        if backup.volumes:
-            message += f"\n{VolumeStorage(topology, variables['hostvars']).whereabouts(backup.volumes)}"
-        return {"path": str(path), "complete": not incomplete, "msg": message}
+        sender = uploads.cluster_sender(topology, plan["control_plane_host"])
+        claims = {"volumes": backup.volumes, "other_claims": backup.other_claims}
+        return {"path": str(path), "complete": not incomplete, "msg": message, "sender": sender, "claims": claims}
+
+    @staticmethod
+    def _result(options: Values, variables: Values) -> Values:
+        topology, saved = options["topology"], options["saved"]
+        if "path" not in saved:
+            return RunResult(failure=saved["msg"]).deliver()
+        of_cluster = _registered({**options, "registered": "__cluster_upload"}, variables).get(saved["sender"], {})
+        of_volumes, outside_limit = _registered(options, variables), _outside_limit(topology, variables)
+        sent = uploads.Uploads(topology, saved["sender"], of_cluster, of_volumes, outside_limit)
+        volumes = [Volume(volume["claim"], volume["node"], volume["path"]) for volume in saved["claims"]["volumes"]]
+        lines, failures = uploads.report(sent, volumes, saved["claims"]["other_claims"])
+        (lines if saved["complete"] else failures).insert(0, saved["msg"])
+        return RunResult("\n".join(lines), bool(failures), "\n".join(failures)).deliver()
 
     def _read(self, options: Values, variables: Values) -> Values:
-        content, snapshot, source, reason = _open(options, variables)
+        content, snapshot, source, reason = open_backup(options, variables, _passwords())
         topology, backup = options["topology"], content.backup
         show(reason)
         paths = checks.checked_paths(content, topology["restore_paths"])
         checks.check_saved_keys(content)
+        key_check = checks.check_secrets(content, snapshot) if options["check_secrets"] else ""
         while source and snapshot.read(CHUNK_BYTES):  # A vault is verified as a whole when it opens.
             pass
         show("\n  ".join(["it restores these paths on the control plane nodes:", *paths]))
         has_etcd_ca, why = False, "it has none that a vault password of this run opens; quorum.kube.backup sends it"
         try:
-            has_etcd_ca = bool(_etcd_ca(content, source, topology, variables))
+            has_etcd_ca = bool(etcd_ca_of(content, source, topology, variables, _passwords()))
         except InputError as error:  # Planted copies must not stop a restore.
             why = str(error)
         if source and not has_etcd_ca and backup.settings["etcd_mode"] == "external":
             warn(f"no etcd CA from the repository, so a restore creates one if needed: {why}")
-        summary = describe_backup(backup)
-        return {"backup": backup._asdict(), "has_etcd_ca": has_etcd_ca, "summary": summary, "source": source}
+        texts = {"summary": describe_backup(backup), "key_check": key_check, "source": source}
+        return {"backup": backup._asdict(), "has_etcd_ca": has_etcd_ca, **texts}
 
     @staticmethod
     def _verify_volumes(options: Values, variables: Values) -> Values:
@@ -234,15 +221,15 @@ class ActionModule(GuardedAction):
 
     @staticmethod
     def _read_etcd_ca(options: Values, variables: Values) -> Values:
-        content, _snapshot, source, _reason = _open(options, variables)
-        return {"etcd_ca": _etcd_ca(content, source, options["topology"], variables)}
+        content, _snapshot, source, _reason = open_backup(options, variables, _passwords())
+        return {"etcd_ca": etcd_ca_of(content, source, options["topology"], variables, _passwords())}
 
     def _prune(self, options: Values, variables: Values) -> Values:
         topology, check_mode = options["topology"], bool(self._task.check_mode)
         volumes = VolumeStorage(topology, variables["hostvars"])
         sources = {volumes.name(host): volumes.repository(host) for host in topology["volume_senders"]}
         if topology["backup_senders"] or not sources:
-            sources = {prune.OF_CLUSTER: _repository(topology, variables), **sources}
+            sources = {prune.OF_CLUSTER: cluster_repository(topology, variables), **sources}
         report = prune.prune_all(sources, topology, check_mode)
         for warning in report.warnings:
             warn(warning)
@@ -260,23 +247,30 @@ class ActionModule(GuardedAction):
         plan = collector.collect(
             lambda: plan_restore(backup, topology, states, etcd_version), RestorePlan([], [], {}, [])
         )
-        fill = VolumePlan()
+        fill, context = VolumePlan(), volumes.context(backup.volumes, "__node_volumes")
         if backup.volumes:
-            fill = collector.collect(lambda: plan_missing(volumes.context(backup.volumes, "__node_volumes")), fill)
+            context = context._replace(outside_limit=_outside_limit(topology, variables))
+            fill = collector.collect(lambda: plan_missing(context), fill)
         collector.raise_if_any()
         fill.unsaved = unsaved_claims(topology, backup.other_claims)
         steps = describe_restore(backup, topology, plan, bool(fill.downloads), volumes.destinations())
         show(f"{steps}\n{fill.text()}".rstrip())
         if fill.lost:
             warn(f"volumes that do not come back: {abbreviate(list(fill.lost))}; the plan says why")
+        for name, state in context.states.items():
+            if state.get("login_error"):
+                warn(f"{name} will send no backups: {excerpt(str(state['login_error']))} (expected {SFTP_LOGIN})")
         problems = confirmation_problems(topology["confirm"], "restore", topology["cluster_name"])
         if problems and not self._task.check_mode:
             raise InputError(problems)
-        return {"plan": plan._asdict(), "volumes": fill.as_dict()}
+        done = (
+            "The plan says why" if self._task.check_mode else "The rest of the cluster is restored; the plan says why"
+        )
+        return {"plan": plan._asdict(), "volumes": {**fill.as_dict(), "failure": fill.failure(done)}}
 
     def _upload(self, options: Values, variables: Values) -> Values:
         topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]
-        saved, snapshot, _source, _reason = _open(options, variables)
+        saved, snapshot, _source, _reason = open_backup(options, variables, _passwords())
         checks.checked_paths(saved, topology["restore_paths"])  # The file can have changed since the plan.
         backup, files = saved.backup, saved.files
         if name in plan["snapshot_hosts"]:

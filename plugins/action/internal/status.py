@@ -78,6 +78,7 @@ class ActionModule(ActionBase):
         declared = declared_nodes(hostvars, variables["groups"])
         context = StatusContext(cluster, hosts, now, admin, declared, age, check_mode=self._task.check_mode)
         context = context._replace(is_own_run=stage is None)  # Only the playbook status has no stage.
+        context = context._replace(lost_claims=plain(variables.get("__restore", {}).get("volumes", {}).get("lost", [])))
         if cluster["addons"] and context.cluster.nodes:
             # The certificate of a site must not fail another run.
             context = context._replace(addons=self._addon_health(cluster, variables, with_sites=context.is_own_run))

@@ -13,6 +13,7 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import NamedTuple, Optional
+from urllib.parse import unquote, urlsplit
 
 from .._base.log_text import excerpt
 
@@ -97,6 +98,17 @@ def sender_tags(cluster_name: str, ca_cert_hash: str, restored: str) -> list[str
     """Return the tags of a new backup. restic 0.11 would take a list with commas for one tag."""
     labels = tags(cluster_name, ca_cert_hash).split(",")
     return [*labels, RESTORED_TAG + restored] if restored else labels
+
+
+def sftp_target(url: str) -> list[str]:
+    """Return the arguments of ssh that name the server of `sftp:USER@HOST:PATH` or `sftp://USER@HOST:PORT/PATH`."""
+    if url.startswith("sftp://"):
+        parts = urlsplit(url)
+        user, server, port = unquote(parts.username or ""), parts.hostname or "", parts.port
+    else:
+        user, dummy, server = url.removeprefix("sftp:").partition(":")[0].rpartition("@")
+        port = None
+    return [*(["-p", str(port)] if port else []), *(["-l", user] if user else []), "--", server]
 
 
 def is_absent(output: str) -> bool:

@@ -20,6 +20,8 @@ options:
     choices:
       plan_backup: Check the password and the results of M(quorum.kube.internal.cluster_backup_info); show the plan.
       save: Write the file, with a snapshot on this host. Send the etcd CA to the repository.
+      result: Show the file, and the results of M(quorum.kube.internal.backup_upload) in O(registered) and in
+        C(__cluster_upload). Fail if data is not saved.
       read: Verify the file, and return RV(backup).
       read_etcd_ca: Verify the file, and return RV(etcd_ca).
       verify_volumes: Open the repository of each node that sends its volumes.
@@ -33,6 +35,8 @@ options:
   backup: {type: dict, description: RV(backup) of an earlier step.}
   snapshot: {type: dict, description: Report of the script that has saved the snapshot.}
   etcd_ca: {type: dict, description: "The CA to save: C(cert_path), C(key), C(key_location) and C(passphrase)."}
+  saved: {type: dict, description: The result of O(step=save).}
+  check_secrets: {type: bool, default: false, description: Whether O(step=read) decrypts the Secrets.}
   newest: {type: bool, default: false, description: Whether to read the newest file unless C(kube_restore_from) is set.}
   source: {type: str, default: "", description: RV(source) of an earlier step.}
 attributes:
@@ -58,6 +62,7 @@ EXAMPLES = r"""
 RETURN = r"""
 plan: {type: dict, returned: by the steps that plan, description: Which host does what.}
 volumes: {type: dict, returned: with O(step=plan_restore), description: The plan for the volumes.}
+key_check: {type: str, returned: with O(step=read), description: What O(check_secrets) has found; else empty.}
 backup: {type: dict, returned: with O(step=read), description: Description of the backup. It contains no keys.}
 source: {type: str, returned: with O(step=read), description: The ID of a backup in the repository; else empty.}
 summary: {type: str, returned: with O(step=read), description: The same in one line.}
@@ -65,4 +70,6 @@ has_etcd_ca: {type: bool, returned: with O(step=read), description: Whether the 
 etcd_ca: {type: dict, returned: with O(step=read_etcd_ca), description: The text of C(ca.crt) and C(ca.key).}
 complete: {type: bool, returned: with O(step=save), description: False if the file lacks the etcd CA.}
 path: {type: str, returned: with O(step=save), description: The new file.}
+sender: {type: str, returned: with O(step=save), description: The host that must send the cluster; or empty.}
+claims: {type: dict, returned: with O(step=save), description: C(volumes) and C(other_claims) of the backup.}
 """

@@ -14,7 +14,8 @@ import json
 import os
 import re
 import struct
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -60,7 +61,7 @@ def read_content(path: Path) -> Content:
     """Visit every key of a complete snapshot. Raise ValueError if its database is corrupt."""
     try:
         with path.open("rb") as file:
-            database = _Database(file.fileno())
+            database = Database(partial(os.pread, file.fileno()), path.stat().st_size)
             # Each key starts with its revision. An empty store is at revision 1.
             revision = max((int.from_bytes(key[:8], "big") for key, _value in database.bucket(b"key")), default=1)
             entries = [json.loads(value) for _key, value in database.bucket(b"members")]
@@ -103,12 +104,15 @@ def _varint(data: bytes, start: int) -> tuple[int, int]:
     return sum((byte & 0x7F) << 7 * index for index, byte in enumerate(data[start : end + 1])), end + 1
 
 
-class _Database:
-    """Holds only the pages between the root and the current key."""
+class Database:
+    """Holds only the pages between the root and the current key. `read` takes a size and an offset.
 
-    def __init__(self, descriptor: int) -> None:
-        self._descriptor = descriptor
-        magic, self._page_size, root = META.unpack(os.pread(descriptor, META.size, 0))
+    The controller also loads this file, for the playbook backup_verify.
+    """
+
+    def __init__(self, read: Callable[[int, int], bytes], size: int) -> None:
+        self._read, self._size = read, size
+        magic, self._page_size, root = META.unpack(read(META.size, 0))
         if magic != MAGIC:
             raise ValueError("no bbolt header")
         self._buckets = dict(self._items(self._page(root)))
@@ -120,11 +124,11 @@ class _Database:
 
     def _page(self, number: int) -> bytes:
         offset = number * self._page_size
-        page_id, kind, _count, overflow = PAGE.unpack(os.pread(self._descriptor, PAGE.size, offset))
+        page_id, kind, _count, overflow = PAGE.unpack(self._read(PAGE.size, offset))
         size = (1 + overflow) * self._page_size
-        if page_id != number or kind not in (BRANCH, LEAF) or offset + size > os.fstat(self._descriptor).st_size:
+        if page_id != number or kind not in (BRANCH, LEAF) or offset + size > self._size:
             raise ValueError(f"page {number} has an invalid header")
-        return os.pread(self._descriptor, size, offset)
+        return self._read(size, offset)
 
     def _items(self, page: bytes) -> Iterator[tuple[bytes, bytes]]:
         _page_id, kind, count, _overflow = PAGE.unpack_from(page)

@@ -11,10 +11,11 @@ from typing import NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._backup.repository import Repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.inventory.volume_repositories import node_repository
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_guards import write_cluster
 from ansible_collections.quorum.kube.tests.playbooks.guards.test_secrets import readings
-from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import SECRET, VOLUMES
+from ansible_collections.quorum.kube.tests.playbooks.lying_host.answers import PASSWORD, ROOT, SECRET, VOLUMES
 from ansible_collections.quorum.kube.tests.playbooks.lying_host.controller import (
     REPOSITORIES,
     errors,
@@ -29,6 +30,7 @@ PASSWORDS = {
 # The add-on itself needs an API server.
 SITE = "site --skip-tags=addons"
 RESTORE = "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example"
+BACKUP = "backup -ekube_volume_backup_exclude=shop/uploads"
 REPLACE = "volume_restore -ekube_restore_claims=shop/files -ekube_restore_from=repository:abababab"
 CONFIRMED = f"{REPLACE} -ekube_confirm=volume_restore:example"
 ANSWERS = {
@@ -176,19 +178,92 @@ def test_a_restore_gives_the_patterns_of_the_inventory_to_the_node_and_names_no_
     assert "shop/uploads" not in result.output
 
 
-def test_a_named_loss_does_not_fail_a_restore(project):
+def test_a_lost_volume_fails_a_restore_after_all_its_work(project):
     set_variables(project, kube_volume_repository="")
     volumes = [{**VOLUMES[1], "created": 0}]
     answers = {"master-1 health_info": {"health": {"cluster": {"volumes": volumes}}}}
 
     result = play(project, RESTORE, answers)
 
-    assert 0 == result.code, result.errors
+    assert (True, True) == (0 != result.code, "1 volume left behind: shop/files." in result.errors), result.errors
+    assert "absent" == [call for call in result.calls if call["module"] == "cluster_lock"][-1]["options"]["state"]
+    assert ["master-1"] == result.hosts("backup_repository", "upload_volumes")
     assert 2 == result.output.count("shop/files: node-1 has no kube_volume_repository")  # the plan, and the result
     assert "the volume of shop/files" in result.output.rpartition("problems (")[2]
     assert [["shop/files"]] == [
         call["options"]["lost_claims"] for call in result.calls if "lost_claims" in call["options"]
     ]
+
+
+@pytest.mark.parametrize(
+    ("option", "fails"), [("", True), ("-ekube_volume_backup_exclude=shop/fi*", False), ("--limit=master-1", False)]
+)
+def test_the_check_of_a_restore_fails_for_a_lost_volume_unless_the_user_leaves_it_out(project, option, fails):
+    set_variables(project, kube_volume_repository="")
+
+    result = play(project, f"{RESTORE} --check {option}")
+
+    assert (fails, fails) == (0 != result.code, "1 volume left behind: shop/files." in result.errors), result.errors
+
+
+@pytest.mark.parametrize("arguments", [RESTORE, "volume_restore"])
+def test_a_host_that_cannot_log_in_to_its_sftp_server_fails_the_plan(project, arguments):
+    set_variables(project, kube_volume_repository="sftp:nodes@backup.example.com:/srv")
+
+    result = play(project, f"{arguments} --check", {"node-1 volumes_info": {"login_error": "Permission denied"}})
+
+    urls = {call["host"]: call["options"]["sftp_url"] for call in result.calls if "sftp_url" in call["options"]}
+    assert {"master-1": "", "node-1": "sftp:nodes@backup.example.com:/srv"} == urls
+    assert (True, True) == (0 != result.code, "no login to the sftp: repository: Permission denied" in result.errors)
+
+
+def test_a_host_without_downloads_gets_a_warning_about_its_sftp_login(project):
+    set_variables(
+        project, kube_backup_repository="sftp:backup.example.com:/srv", kube_volume_backup_exclude=["shop/db"]
+    )
+
+    result = play(project, f"{RESTORE} --check", {"master-1 volumes_info": {"login_error": "Permission denied"}})
+
+    assert (0, True) == (result.code, "master-1 will send no backups: Permission denied" in result.output), (
+        result.errors
+    )
+
+
+def uploads(result):
+    return [(call["host"], call["options"]["job"]) for call in result.calls if call["module"] == "backup_upload"]
+
+
+def test_a_backup_sends_the_cluster_and_then_the_volumes(project):
+    result = play(project, f"{BACKUP} -vvv")
+
+    assert 0 == result.code, result.errors
+    assert [("master-1", "cluster"), ("master-1", "volumes"), ("node-1", "volumes")] == uploads(result)
+    assert "\n  shop/files on node-1: in a backup of 0 min ago" in result.output
+    assert SECRET not in json.dumps([call for call in result.calls if call["host"] == "node-1"]) + result.output
+
+
+@pytest.mark.parametrize("fault", ["fails", "is down", {"is_sent": False, "error": "no space"}], ids=str)
+def test_a_volume_that_is_not_saved_fails_the_backup_after_all_others(project, fault):
+    result = play(project, BACKUP, {"node-1 backup_upload": fault})
+
+    assert (True, True) == (0 != result.code, "1 volume not saved: shop/files." in result.errors), result.errors
+    assert re.search(r"saved \S+Z\.vault.*\n.*\nvolumes:\n  shop/db on master-1: in a backup", result.output)
+
+
+def test_a_backup_fails_without_the_upload_of_the_cluster_but_still_sends_the_volumes(project):
+    result = play(project, BACKUP, {"master-1 backup_upload": "fails"})
+
+    assert (True, 3) == ("master-1 has not sent the cluster" in result.errors, len(uploads(result))), result.errors
+
+
+def test_the_check_of_a_backup_names_the_uploads_and_starts_none(project):
+    result = play(project, f"{BACKUP} --check")
+
+    assert (0, [], True) == (
+        result.code,
+        uploads(result),
+        "the local-path volumes of master-1, node-1" in result.output,
+    )
 
 
 @pytest.mark.parametrize("fault", ["fails", "is down"])
@@ -270,7 +345,13 @@ def test_a_worker_loses_its_timer_and_its_secrets(project, arguments):
 
 def test_backup_verify_opens_the_repository_of_each_node(project):
     set_variables(project, kube_backup_repository="")
+    password = PASSWORD.encode()
+    database = archive.read(ROOT / "tests/unit/stored/backup-1.vault", [b"the password of the samples"])[1].read()
+    content = archive.read(project / "saved.vault", [password])[0]
+    content = content._replace(backup=content.backup._replace(snapshot_bytes=len(database)))
+    path = archive.write(project, content, [database], ("default", password))
 
-    result = play(project, "backup_verify -ekube_restore_from=saved.vault")
+    result = play(project, f"backup_verify -ekube_restore_from={path}")
 
+    assert "; it has no encrypted Secret" in result.output, result.errors
     assert ["master-1", "node-1"] == re.findall("volumes-(.*): 1 snapshot", result.output), result.errors

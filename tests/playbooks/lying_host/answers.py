@@ -399,7 +399,7 @@ def volumes_info(_host, options):
     """Each node has a volume, and lacks its directory."""
     if options.get("cluster"):
         return {**dict.fromkeys(documented("volumes_info"), OMIT), "volumes": VOLUMES, "users": {}}
-    return {"free_bytes": {DEFAULT_PARENT: 2**40}, "volumes": OMIT, "users": OMIT}
+    return {"free_bytes": {DEFAULT_PARENT: 2**40}, "login_error": Fixed(""), "volumes": OMIT, "users": OMIT}
 
 
 def etcd_member(name):
@@ -436,6 +436,7 @@ ANSWERS = {
     "control_plane_settings_info": {"state": OMIT},
     "async_status": {**documented("endpoint_downtime"), "finished": True},
     "async_wrapper": {"ansible_job_id": "1"},
+    "backup_upload": {"is_sent": True, "saved": [volume["path"].rpartition("/")[2] for volume in VOLUMES]},
     "cluster_backup_info": cluster_backup_info,
     "cluster_identity": cluster_identity,
     "cluster_lock": {"conflict": OMIT},

@@ -69,7 +69,7 @@ RUNS = (
     "site --tags=kubeadm --limit=node-1",
     "site --tags=kubeadm -esimulated_state=joined",
     "site -esimulated_state=moving --tags=endpoint --skip-tags=status",
-    "backup",
+    "backup -e@repositories.json",
     "discover",
     "restore -ekube_restore_from=saved.vault -ekube_confirm=restore:example",
     "volume_restore -e@repositories.json",

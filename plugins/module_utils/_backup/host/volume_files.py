@@ -16,6 +16,7 @@ from ..._kube.api.volumes import claim_names
 from ..._kubeadm.host.kubectl import kubectl
 from ..._kubeadm.host.listing import list_items
 from ..._linux.host import Host
+from ..repository import sftp_target
 from ..volumes import STAGING, VolumeHealth, bound_volumes, claim_of, volume_parents
 from .upload_state import VOLUMES, read_state, upload_health
 
@@ -71,6 +72,16 @@ def _users(host: Host, claims: Sequence[str]) -> dict[str, list[str]]:
     return users
 
 
+def _login_error(host: Host, url: str) -> str:
+    """Start the subsystem as restic does, which a blank host does not have yet. Without input, it ends at once."""
+    try:
+        target = sftp_target(url)
+    except ValueError as error:
+        return str(error)
+    options = ["-oBatchMode=yes", "-oConnectTimeout=20", "-oUpdateHostKeys=no"]
+    return host.run(["ssh", *options, "-s", *target, "sftp"], timeout=60).error
+
+
 def work(host: Host, params: Params) -> Result:
     if params["cluster"]:
         volumes = [volume._asdict() for volume in bound_volumes(persistent_volumes(host))]
@@ -79,4 +90,5 @@ def work(host: Host, params: Params) -> Result:
         "paths": volume_paths(host, params["data_dir"]),
         "free_bytes": {parent: free_bytes(host, parent) for parent in volume_parents(params["data_dir"])},
         "has_restic": host.which("restic") is not None,
+        "login_error": _login_error(host, params["sftp_url"]) if params["sftp_url"] else "",
     }

@@ -10,6 +10,7 @@ import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
+from typing import IO
 
 from ansible.errors import AnsibleActionFail
 
@@ -21,6 +22,7 @@ from ....module_utils._etcd.certificates import trusts_other_ca
 from ....module_utils._input.yaml_text import parse_yaml
 from ..etcd.ca import CertificateAuthority
 from . import archive, secret_keys
+from .secret_samples import read_samples
 
 # Ansible Vault derives its key with only 10,000 rounds of PBKDF2, so guessing is cheap.
 MIN_PASSWORD_LENGTH = 12
@@ -57,10 +59,24 @@ def check_snapshot(member: str, snapshot: Mapping[str, object]) -> None:
 
 def check_encryption_keys(host: str, content: archive.Content, samples: Mapping[str, str]) -> None:
     """Raise InputError unless the files from the control plane node `host` decrypt the snapshot's Secrets."""
+    _check_keys(
+        host, content, samples, f"copy the file from another control plane node, or exclude {host} with --limit"
+    )
+
+
+def check_secrets(content: archive.Content, snapshot: IO[bytes]) -> str:
+    """Raise InputError unless the keys of a backup decrypt the Secrets of its snapshot. Return what was checked."""
+    samples = read_samples(content.backup.name, snapshot)
+    _check_keys(content.backup.name, content, samples, "make a new backup, or verify an earlier one")
+    if any(name.startswith("kms:") for name in samples):
+        return "not checked: the Secrets that a KMS plugin has encrypted"
+    return "its keys decrypt its Secrets" if samples else "it has no encrypted Secret"
+
+
+def _check_keys(source: str, content: archive.Content, samples: Mapping[str, str], fix: str) -> None:
     path = required_files(content.backup.cluster_configuration.get("apiServer") or {}).get(ENCRYPTION_FLAG)
     config = b"".join(base64.b64decode(file.content) for file in content.files if file.path == path)
-    fix = f"copy the file from another control plane node, or exclude {host} with --limit"
-    if problems := secret_keys.key_problems(f"{host}:{path or 'kube-apiserver'}", config, samples, fix):
+    if problems := secret_keys.key_problems(f"{source}:{path or 'kube-apiserver'}", config, samples, fix):
         raise InputError(problems)
 
 

@@ -38,8 +38,17 @@ from .repository import SOURCE
 CAUTION = (
     "the files were copied while pods ran, so check each database, or load its dump: docs/backup.md#dump-a-database"
 )
+SFTP_LOGIN = "an SSH key of root that the server accepts, and its host key; see docs/backup.md#other-storage"
 _LATER = "run quorum.kube.volume_restore for it later"
+_REPEAT = "Fix the cause above, and repeat the run; or add the claim to kube_volume_backup_exclude"
 _SPARE_BYTES = 256 * MIB
+
+
+def host_of(topology: TopologyFact, volume: Volume) -> str:
+    """Return the host whose Node has the volume, or ""."""
+    nodes = {*topology["control_plane"], *topology["nodes"]}
+    hosts = (host for host in topology["hosts"] if host["name"] in nodes)
+    return next((host["name"] for host in hosts if host["node_name"] == volume.node), "")
 
 
 class VolumeContext(NamedTuple):
@@ -52,12 +61,6 @@ class VolumeContext(NamedTuple):
     users: Mapping[str, Sequence[str]] = {}  # the pods of each claim in kube_restore_claims
     restored: str = ""  # that of the cluster to which the volumes belong, as in `Listed`
     outside_limit: Collection[str] = ()  # the hosts that --limit excludes
-
-    def host_of(self, volume: Volume) -> str:
-        """Return the host whose Node has the volume, or ""."""
-        nodes = {*self.topology["control_plane"], *self.topology["nodes"]}
-        hosts = (host for host in self.topology["hosts"] if host["name"] in nodes)
-        return next((host["name"] for host in hosts if host["node_name"] == volume.node), "")
 
     def data_dir(self, host: str) -> str:
         """Return a host's `kube_data_dir`, or ""."""
@@ -100,13 +103,12 @@ class VolumePlan:
             lines += _indented([f"{claim}: {why}" for claim, why in self.unchecked.items()])
         return "\n".join([*lines, *self.notes])
 
-    def failure(self) -> str:
-        """Return why the playbook volume_restore fails after its downloads, or ""."""
+    def failure(self, advice: str = _REPEAT) -> str:
+        """Return why the playbook fails after all its other work, or ""."""
         if not self.left_behind:
             return ""
         return (
-            f"{plural(len(self.left_behind), 'volume')} left behind: {excerpt(abbreviate(self.left_behind))}."
-            " Fix the cause above, and repeat the run; or add the claim to kube_volume_backup_exclude"
+            f"{plural(len(self.left_behind), 'volume')} left behind: {excerpt(abbreviate(self.left_behind))}. {advice}"
         )
 
     def as_dict(self) -> dict[str, Any]:
@@ -147,7 +149,7 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
     """Fill each volume without a directory from the newest snapshot that has it. Raise InputError with all problems."""
     plan, collector, present = VolumePlan(), ProblemCollector(), 0
     for volume in context.volumes:
-        host = context.host_of(volume)
+        host = host_of(context.topology, volume)
         if not host:
             cause = f"it is bound to the node {volume.node}, and no host has that name now"
             plan.lost[volume.claim] = f"{cause}; to get it back, give a new host that name, at any address"
@@ -168,7 +170,7 @@ def plan_missing(context: VolumeContext) -> VolumePlan:
         is_left_out = host in context.outside_limit or volume.is_excluded(context.topology["volume_backup_exclude"])
         if (volume.claim in plan.lost or volume.claim in plan.unchecked) and not is_left_out:
             plan.left_behind.append(volume.claim)
-    collector.problems += _space_problems(plan, context)
+    collector.problems += [*_space_problems(plan, context), *_login_problems(plan, context)]
     collector.raise_if_any()
     if present or not context.volumes:
         plan.notes.append(f"volumes that have their directories, and stay as they are: {present}")
@@ -201,7 +203,7 @@ def _plan_replacement(context: VolumeContext, claims: Sequence[str], requested: 
             plan.add(host, volume, snapshot, _source(snapshot, volume), replaces=True)
         except InputError as error:
             collector.problems += error.problems
-    collector.problems += _space_problems(plan, context)
+    collector.problems += [*_space_problems(plan, context), *_login_problems(plan, context)]
     collector.raise_if_any()
     plan.notes.append("the previous files stay beside the volumes, in a directory before-TIME, until you delete it")
     return plan
@@ -213,7 +215,7 @@ def _target(context: VolumeContext, claim: str) -> tuple[Volume, str]:
     if volume is None:
         expected = "a bound claim; create it, start its pod once on the node that has had it, and stop that pod"
         raise InputError([Problem(claim, "no claim with a volume of local-path", expected)])
-    host = context.host_of(volume)
+    host = host_of(context.topology, volume)
     if host not in context.states:
         raise InputError([Problem(claim, f"on the node {volume.node}", "a reachable host of this run with that name")])
     if host not in context.topology["volume_senders"]:
@@ -252,7 +254,7 @@ def _list_snapshots(context: VolumeContext, claims: Sequence[str]) -> VolumePlan
         raise InputError([Problem("kube_restore_from", "no ID", "repository:ID; omit kube_confirm to list them")])
     for claim in claims:
         bound = [volume for volume in context.volumes if volume.claim == claim]
-        hosts, lines = list(map(context.host_of, bound)) or senders, []
+        hosts, lines = [host_of(context.topology, volume) for volume in bound] or senders, []
         for host in filter(senders.__contains__, hosts):
             for snapshot in reversed(context.snapshots(host)):
                 for path in (path for path in snapshot.paths if claim_of(path) == claim):
@@ -290,6 +292,12 @@ def _space_problems(plan: VolumePlan, context: VolumeContext) -> Iterator[Proble
                 advice = exclusion_advice([largest.claim], context.topology["volume_backup_exclude"])
                 expected += f"; to go on without that one, {advice}"
             yield Problem(host, f"{free // MIB} MiB free in {parent}", expected)
+
+
+def _login_problems(plan: VolumePlan, context: VolumeContext) -> Iterator[Problem]:
+    for host in plan.downloads:
+        if error := context.states[host].get("login_error"):
+            yield Problem(host, f"no login to the sftp: repository: {excerpt(str(error))}", SFTP_LOGIN)
 
 
 def _describe(snapshot: Listed, path: str) -> str:

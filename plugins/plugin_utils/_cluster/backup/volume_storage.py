@@ -16,7 +16,6 @@ from ....module_utils._backup.volumes import INCOMPLETE_TAG, Volume, directories
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._base.text import plural
 from ..._values.plain import plain
-from ..inventory.findings import abbreviate
 from ..inventory.volume_repositories import CLUSTER_URL, Variables, node_repository, repository_name, storage
 from ..topology_fact import TopologyFact
 from . import repository
@@ -113,14 +112,3 @@ class VolumeStorage:
             above = storage(self._hostvars, control_plane, host).url
             urls.append(f"{above.rstrip('/')}/{self.name(host)}")
         return list(dict.fromkeys(re.sub(r"(://)[^/]*@", r"\1", url) for url in urls))
-
-    def whereabouts(self, volumes: Sequence[Mapping[str, Any]]) -> str:
-        """Return a line on where the data of these volumes is, for the result of a backup that lacks it."""
-        senders = {self._topology["by_name"][host]["node_name"] for host in self._topology["volume_senders"]}
-        nodes = sorted({volume["node"] for volume in volumes})
-        places = []
-        if sent := [repository_name(node) for node in nodes if node in senders]:
-            places.append(f"the nodes send it to {abbreviate(sent)}")
-        if unsent := [node for node in nodes if node not in senders]:
-            places.append(f"no backup has that on {abbreviate(unsent)}, see docs/backup.md#back-up-volumes")
-        return f"the file lacks the data of {plural(len(volumes), 'local-path volume')}: {'; '.join(places)}"

@@ -81,6 +81,7 @@ class StatusContext(NamedTuple):
     check_mode: bool = False
     lock: Lock | None = None
     is_own_run: bool = False  # of the playbook status, and not the end of another one
+    lost_claims: Sequence[str] = ()  # those that the restore of this run has found in no backup
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""

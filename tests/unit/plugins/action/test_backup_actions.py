@@ -16,14 +16,12 @@ from ansible.utils.display import Display
 from ansible_collections.quorum.kube.plugins.action.internal import backup_file, encryption_keys_info
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import SavedFile, pack, unpack
 from ansible_collections.quorum.kube.plugins.module_utils._backup.retention import Listed
-from ansible_collections.quorum.kube.plugins.module_utils._backup.volumes import Volume
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import archive, prune, repository
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup import test_backup_plans as plans
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import error
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import manifest
-from ansible_collections.quorum.kube.tests.unit.plugins.volumes import DB
 
 
 def encoded(text):
@@ -149,22 +147,8 @@ def test_a_backup_without_its_etcd_ca_is_saved_but_incomplete(controller, step, 
     assert 0o700 == (tmp_path / "backups").stat().st_mode & 0o777
 
 
-@pytest.mark.parametrize(
-    ("nodes", "expected"),
-    [
-        ([], ""),
-        (["m1"], "the file lacks the data of 1 local-path volume: the nodes send it to volumes-m1"),
-        (["n1"], "the file lacks the data of 1 local-path volume: no backup has that on n1"),
-    ],
-)
-def test_a_backup_says_where_the_data_of_local_volumes_is(controller, step, nodes, expected):
-    controller.replies = [{"chunk": pack(b"data")}]
-    volumes = [Volume("shop/db", node, DB)._asdict() for node in nodes]
-    results = {"m1": {**INFO, "cluster": {**INFO["cluster"], "volumes": volumes}}}
-
-    result = step("save", results, {"volume_senders": ["m1"]}, plan=BACKUP_PLAN, snapshot=SNAPSHOT)
-
-    assert expected == result["msg"].partition("\n")[2].partition(", see ")[0]
+def test_a_file_whose_snapshot_is_no_database_fails_the_check_of_its_secrets(step, saved):
+    assert f"{CONTENT.backup.name}: a corrupt etcd snapshot" == error(step("read", settings=saved, check_secrets=True))
 
 
 def test_a_restore_refuses_the_claims_of_volume_restore(step):

@@ -17,6 +17,7 @@ from .etcd import age_text, upload_faults
 
 START_EMPTY = "to start a pod without its data, delete its claim and the pod, and create the claim again"
 NOT_OF_LOCAL_PATH = "it is a local or hostPath volume, but none of the add-on local-path"
+NO_ADDON = "kube_addons lacks local-path, or has it with its own source"
 _MOVE = "move the data to a new claim of the StorageClass local-path"
 
 
@@ -52,6 +53,11 @@ def missing(context: StatusContext) -> Iterator[Fault]:
             fix = f"join a host with that name, and {fix}"
         elif host and _lacks_directory(context, volume, host):
             found = f"the volume of {volume.claim} has no directory on {host.name}: {volume.path} is missing"
+            if not _may_be_saved(context, volume, host.name):
+                yield Fault(
+                    f"{found}, and no repository of the inventory restores it", START_EMPTY, subjects=[volume.claim]
+                )
+                continue
         else:
             continue
         yield Fault(found, f"{fix}; {START_EMPTY}", subjects=[volume.claim])
@@ -103,7 +109,7 @@ def _why_unsent(context: StatusContext, volume: Volume) -> tuple[str, str] | Non
     """Return the reason and the fix, unless the volume's node has a timer that looks for it."""
     topology, name = context.topology, context.host_name(volume.node)
     if not topology["volume_senders"]:
-        return "kube_addons lacks local-path, or has it with its own source", "add it by its name and run site"
+        return NO_ADDON, "add it by its name and run site"
     if name not in context.kubeadm_nodes or topology["by_name"][name]["node_name"] != volume.node:
         return f"its node {volume.node} is not in the inventory", "add that host"
     if name not in topology["volume_senders"]:
@@ -119,6 +125,14 @@ def _hosts(context: StatusContext) -> dict[str, HostStatus]:
     """Return the inspected hosts by the names of their Nodes."""
     by_name = context.topology["by_name"]
     return {by_name[host.name]["node_name"]: host for host in context.inspected_hosts(context.kubeadm_nodes)}
+
+
+def _may_be_saved(context: StatusContext, volume: Volume, host: str) -> bool:
+    """Return whether volume_restore could bring the volume back."""
+    topology = context.topology
+    if volume.claim in context.lost_claims or volume.is_excluded(topology["volume_backup_exclude"]):
+        return False
+    return host in topology["volume_senders"]
 
 
 def _lacks_node(context: StatusContext, volume: Volume) -> bool:

@@ -259,3 +259,19 @@ def test_each_other_bound_directory_is_known_by_its_claim():
     own = persistent_volume(directory("shop/own", 3))
 
     assert ["shop/db", "shop/files", "shop/uploads"] == other_claims([own, released, disk, local, shared, hand_made()])
+
+
+@pytest.mark.parametrize(
+    ("url", "target"),
+    [
+        ("sftp:backup@backup.example.com:/srv/a:b", "-l backup -- backup.example.com"),
+        ("sftp:me@corp@storage:backups", "-l me@corp -- storage"),
+        ("sftp:storage:/srv", "-- storage"),
+        ("sftp://backup@[::1]:2222//srv", "-p 2222 -l backup -- ::1"),
+    ],
+)
+def test_the_login_is_tested_at_the_server_that_restic_would_use(host, url, target):
+    host.add_script("ssh", "echo Permission denied >&2; exit 255")
+
+    assert "Permission denied" == host.run_module(volumes_info, sftp_url=url)["login_error"]
+    assert [f"{target} sftp"] == [call.partition(" -s ")[2] for call in host.calls]

@@ -11,11 +11,11 @@ import json
 from contextlib import suppress
 
 import pytest
-from ansible_collections.quorum.kube.plugins.action.internal import backup_file
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import named_files, restore_config
 from ansible_collections.quorum.kube.plugins.module_utils._backup.host.restore import stacked_data_dir
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup import checks, plan, repository
+from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.backup.sources import open_backup
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import shared_keys
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._cluster.backup import test_backup_plans as plans
 
@@ -63,7 +63,7 @@ def restore(monkeypatch):
     def run(document):
         text = document if isinstance(document, str) else json.dumps(document)
         monkeypatch.setattr(repository, "small_file", lambda *_arguments: text.encode())
-        content = backup_file._open({"topology": plans.TOPOLOGY, "source": "repository:planted"}, VARIABLES)[0]
+        content = open_backup({"topology": plans.TOPOLOGY, "source": "repository:planted"}, VARIABLES, [])[0]
         checks.checked_paths(content, [])
         checks.check_saved_keys(content)
         assert "/var/lib/etcd" == stacked_data_dir(content.backup.cluster_configuration)

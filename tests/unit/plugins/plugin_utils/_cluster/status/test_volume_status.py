@@ -70,7 +70,7 @@ def test_one_line_counts_the_volumes(changes, expected):
 @pytest.mark.parametrize(
     ("changes", "check", "expected"),
     [
-        (LOST, "volumes.missing", f"shop/db has no directory on n1: {DB} is missing; run quorum.kube.volume_restore"),
+        ({**LOST, **ALL_SEND}, "volumes.missing", f"on n1: {DB} is missing; run quorum.kube.volume_restore"),
         (REMOVED, "volumes.missing", "shop/db is on the node old, which the cluster no longer has"),
         (FAILING, "volumes.backups", "backup of the volumes from n1: no space (last good one: 3 h ago)"),
         (LEFT_OUT, "volumes.left_out", "of n1 has left out shop/db, which the inventory does not exclude; run"),
@@ -80,6 +80,19 @@ def test_a_missing_volume_and_a_failed_backup_are_problems(changes, check, expec
     (problem,) = of_volumes(problems_by_check(status(**changes)))[check]
 
     assert expected in problem
+
+
+@pytest.mark.parametrize(
+    ("variables", "lost_claims"),
+    [(REPOSITORY, []), ({**ALL_SEND, "kube_volume_backup_exclude": ["shop/*"]}, []), (ALL_SEND, ["shop/db"])],
+    ids=["no repository", "excluded", "in no snapshot"],
+)
+def test_volume_restore_is_not_advised_where_it_cannot_help(variables, lost_claims):
+    (problem,) = of_volumes(problems_by_check(status(**LOST, **variables)._replace(lost_claims=lost_claims)))[
+        "volumes.missing"
+    ]
+
+    assert (False, True) == ("volume_restore" in problem, "delete its claim" in problem)
 
 
 @pytest.mark.parametrize(
