@@ -72,7 +72,7 @@ def reported(hostvars, groups=None, more=None):
         ),
         pytest.param(
             {"etcd_version": ["3.6.14"]},
-            [("inventory", "etcd_version", "['3.6.14']", "a string")],
+            [("inventory", "etcd_version", "a list", "a string")],
             id="a form that is reported already",
         ),
         pytest.param(
