@@ -300,6 +300,19 @@ def test_a_variable_of_flux(kubectl_gate, expected, spec):
     assert expected == [(each["severity"], each["rule"]) for each in found if each["field"] == "spec.replicas"]
 
 
+def test_flux_replaces_no_variable_without_braces(kubectl_gate):
+    files = {
+        "flux.yaml": flux("web", "app", postBuild={"substitute": {"COUNT": "1"}}),
+        "app/web.yaml": WEB.replace("replicas: 1", "replicas: $COUNT"),
+    }
+
+    found = report(kubectl_gate, "-R -f .", files)["findings"]
+
+    assert [("error", "invalid")] == [
+        (each["severity"], each["rule"]) for each in found if each["field"] == "spec.replicas"
+    ]
+
+
 def test_an_unknown_value_does_not_hide_the_other_errors(kubectl_gate):
     web = WEB.replace("replicas: 1", "replicas: ${COUNT/a/1}") + "            requests: {cpu: 2}\n"
 
