@@ -11,6 +11,7 @@ minor_changes:
   - gate - the last line says what was not checked, such as the scheduling without a cluster, and names the webhooks that were not asked.
   - gate - recognizes a custom resource without a pod template, such as a TrainJob, by its requests or limits of CPU, memory or devices.
   - gate - checks the pods of a RayService.
+  - gate - checks the pod templates of operators' jobs against the admission policies for pods, and names the webhooks that match them.
 bugfixes:
   - gate - in an export without ``managedFields``, the fields that were set by hand, such as with ``kubectl set resources``, count for the class and the nodes.
   - gate - a count that is no integer, such as a quoted ``replicas`` in the job of an operator, is an error. It counted as the default.

@@ -98,6 +98,7 @@ class Skipped(NamedTuple):
     objects: tuple[Subject, ...]
     name: str = ""
     for_pods: bool = False
+    by_operator: bool = False  # An operator builds these pods, so no dry run can send one.
 
     @property
     def is_gap(self) -> bool:

@@ -70,5 +70,5 @@ def _admission(result: GateResult, findings: Sequence[Finding]) -> Iterator[str]
         yield f"webhooks not asked: {', '.join(webhooks[:MAX_WEBHOOKS])}{more}"
     if has_rules:
         yield "some CEL rules not evaluated"
-    if (webhooks or has_rules) and result.dry_run_option:
+    if result.dry_run_option and any(each.what in (CEL_RULE, WEBHOOK) and not each.by_operator for each in skipped):
         yield f"ask the API server with {result.dry_run_option}"

@@ -18,18 +18,20 @@ def check(context: CheckContext) -> Diagnostics:
         return
     from ..support.admission import POLICY, Target, run_admission  # Most runs need not load it.
 
-    groups: dict[tuple[str, str, bool], list[Target]] = {}
+    groups: dict[tuple[str, str, bool, bool], list[Target]] = {}
     for target, source, reason in dict.fromkeys(run_admission(context).unchecked):
-        groups.setdefault((source, reason, isinstance(target, Workload)), []).append(target)
-    for (source, reason, for_pods), targets in groups.items():
+        by_operator = isinstance(target, Workload) and not target.owner.is_built_in
+        groups.setdefault((source, reason, isinstance(target, Workload), by_operator), []).append(target)
+    for (source, reason, for_pods, by_operator), targets in groups.items():
         first, names = targets[0], first_and_more(targets)
         message = f"{source} is not checked for {f'the pods of {names}' if for_pods else names}: {reason}"
         subjects = tuple((each.owner if isinstance(each, Workload) else each).subject for each in targets)
-        skipped = Skipped(WEBHOOK, subjects, source.removeprefix("the webhook "), for_pods)
+        skipped = Skipped(WEBHOOK, subjects, source.removeprefix("the webhook "), for_pods, by_operator)
         if source.startswith(POLICY):
             skipped = skipped._replace(what=CEL if reason == NO_RUNTIME else CEL_RULE)
         field = first.ref.path if isinstance(first, Workload) else ""
-        yield Diagnostic(first, BLOCKED, field, message, ask_the_server(reason), note=True, skipped=skipped)
+        fix = "watch the events of its pods" if by_operator and reason != NO_RUNTIME else ask_the_server(reason)
+        yield Diagnostic(first, BLOCKED, field, message, fix, note=True, skipped=skipped)
 
 
 RULE = Rule("admission-not-checked", scope=RELEASE, check=check)

@@ -69,6 +69,8 @@ def run_admission(context: CheckContext) -> AdmissionResult:
         result.unchecked.extend(Unchecked(target, each, "it can change or reject objects") for each in mutators)
         result.unchecked.extend(Unchecked(target, each, "it can reject objects") for each in validators)
         unchanged = [f"{each} does not correct it" for each in mutators[:1]]
+        if isinstance(target, Workload) and not target.owner.is_built_in:
+            unchanged.append("the operator does not correct it")
         for policy, binding in policies:
             if (doubts := _policy_doubts(policy, binding, request)) is not None:
                 _evaluate(context, target, request, (policy, binding), doubts + unchanged, result)

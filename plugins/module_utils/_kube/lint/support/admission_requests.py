@@ -31,8 +31,12 @@ _DEFAULT_CLASSES = {"Ingress": "ingressClassName", "PersistentVolumeClaim": "sto
 
 
 def requests_of(context: CheckContext) -> Iterator[tuple[Union[InputObject, Workload], Request]]:
-    """Yield a request for each well-formed object, and one for the pods of each built-in controller."""
+    """Yield a request for each well-formed object, and one for each pod template of a controller or an operator."""
     pods = {each.owner.identity: each for each in context.workloads if each.owner.is_built_in}
+    templates: dict[InputObject, list[Workload]] = {}
+    for each in context.workloads:
+        if not (each.owner.is_built_in and each.kind in ("Pod", "PodTemplate")):
+            templates.setdefault(each.owner, []).append(each)
     for obj in context.by_identity.values():
         workload, stored = pods.get(obj.identity), context.stored(obj)
         if is_left_alone(context, obj) or (decoded := _decoded(context, obj, workload)) is None:
@@ -50,18 +54,18 @@ def requests_of(context: CheckContext) -> Iterator[tuple[Union[InputObject, Work
             frozenset(f"{SET_BY_SERVER} {unknown}".split()),
         )
         yield obj, request
-        if workload and obj.kind not in ("Pod", "PodTemplate"):
+        for template in templates.get(obj, ()):
             metadata = {
-                **workload.ref.metadata,
-                "labels": workload.labels,
+                **template.ref.metadata,
+                "labels": template.labels,
                 "name": obj.name,
                 "namespace": obj.namespace,
             }
             unknown_names = frozenset(f"{SET_BY_SERVER} {KINDS['Pod']} {_GENERATED}".split())
             if context.is_pruned:
                 unknown_names |= {*DROPPED_CONTAINER_FIELDS, "annotations", "volumes"}
-            pod = _pod(context, workload, metadata)
-            yield workload, Request(pod, "pods", obj.namespace, None, False, request.namespace_object, unknown_names)
+            pod = _pod(context, template, metadata)
+            yield template, Request(pod, "pods", obj.namespace, None, False, request.namespace_object, unknown_names)
 
 
 def _decoded(context: CheckContext, obj: InputObject, workload: Optional[Workload]) -> Optional[tuple[Object, str]]:

@@ -13,6 +13,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply import rol
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.apply.diffs import ansible_diff
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports import text
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.gated import options
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import node, resource
 
 CONFIG = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}}
 POD = {
@@ -50,6 +51,15 @@ def test_a_dry_run_precedes_the_apply(gate):
         returned.message,
     )
     assert ["create"] == [each["method"] for each in returned.result.as_dict()["applied"]]
+
+
+def test_an_apply_warns_of_unchecked_pods_and_goes_on(gate):
+    job = resource("example.com/v1", "TrainJob", "tune", spec={"resources": {"limits": {"nvidia.com/gpu": 8}}})
+
+    returned, calls = gate(job, cluster_objects=[node("n1")])
+
+    assert ([True, False], True, "incomplete") == (calls, returned.passed, returned.result.status)
+    assert ["pods not checked for TrainJob default/tune"] == [each.partition(";")[0] for each in returned.warnings]
 
 
 def test_check_mode_stops_after_the_dry_run(gate):

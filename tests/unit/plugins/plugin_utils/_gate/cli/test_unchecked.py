@@ -10,6 +10,7 @@ import re
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.cel.test_missing_runtime import policy
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.updates import app, node, resource
 
 CONFIG = resource("v1", "ConfigMap", "settings")
@@ -148,3 +149,18 @@ def test_storage_values_policies_node_pools_and_known_operators_have_no_unchecke
     code, lines = check([resource(api_version, kind, "a", spec=spec)])
 
     assert (0, False) == (code, "pods not checked" in lines[-1])
+
+
+def test_the_webhooks_for_the_pods_of_an_operator_are_named_without_an_option(check):
+    cluster = [webhooks("Mutating", "mesh.example.com", "pods")]
+
+    code, lines = check([CLONE_SET], cluster, "--pod-template-paths CloneSet=spec.template")
+
+    assert (0, "mesh.example.com)") == (code, lines[-1].partition("; webhooks not asked: ")[2])
+
+
+def test_a_policy_that_denies_the_template_of_an_operator_is_a_warning(check):
+    lines = check([CLONE_SET], policy("", "pods"), "--pod-template-paths CloneSet=spec.template -o json")[1]
+
+    (finding,) = (each for each in json.loads("".join(lines))["findings"] if each["rule"] == "admission-denied")
+    assert ("warning", True) == (finding["severity"], "the operator does not correct it" in finding["message"])
