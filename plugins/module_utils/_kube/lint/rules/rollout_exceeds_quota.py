@@ -42,10 +42,15 @@ def _is_simulated(context: CheckContext, workload: Workload) -> bool:
 
 
 def _simulated(context: CheckContext) -> Diagnostics:
-    """Report the next rollout of the workloads that stay as they are. The gate reports those of this release."""
+    """Report the next rollout of the workloads that stay as they are. The gate reports those of this release.
+
+    A later rollout that starts, and then outgrows the quota with today's defaults, is left to its own release.
+    """
     for key, rollout in context.rollouts.items():
         workload = context.by_key.get(key)
-        if workload and rollout.is_rejected and _is_simulated(context, workload):
+        if not (workload and rollout.is_rejected and _is_simulated(context, workload)):
+            continue
+        if not (rollout.updated and context.updates.looks_unchanged(workload.ref)):
             message = f"a rollout with maxUnavailable {rollout.limits.unavailable} hangs: {rollout.message}"
             yield hanging_rollout(context, workload, message, quota_fix(workload.kind, rollout.limits))
 
