@@ -44,7 +44,7 @@ def read_samples(name: str, snapshot: IO[bytes]) -> dict[str, str]:
         file.writelines(map(cipher(0).update, iter(lambda: snapshot.read(CHUNK_BYTES), b"")))
         file.flush()
         try:
-            history = reader["Database"](read, file.tell()).bucket(b"key")
+            history = reader["Database"](read, os.fstat(file.fileno()).st_size).bucket(b"key")
             return dict(reader["secret_samples"](value for _key, value in history))
         except (LookupError, OverflowError, RecursionError, ValueError, struct.error):
             raise InputError([Problem(name, "a corrupt etcd snapshot", "another backup")]) from None
