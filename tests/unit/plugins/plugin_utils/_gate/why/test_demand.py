@@ -71,7 +71,7 @@ def test_new_nodes_that_serve_only_some_pods_say_so(why):
 
 @pytest.mark.parametrize(
     ("used", "wanted", "is_shown"),
-    [("700Mi", "2Gi", True), ("1500Mi", "2Gi", False), ("700Mi", "3Gi", False), ("700Mi", "1Gi", False)],
+    [("700Mi", "2Gi", True), ("1500Mi", "1500Mi", False), ("700Mi", "3Gi", False), ("700Mi", "1Gi", False)],
 )
 def test_a_neighbor_is_shown_if_what_it_does_not_use_would_be_enough(why, used, wanted, is_shown):
     neighbor = workload("music", "a", containers=[container("2" if wanted == "1Gi" else "1", "2Gi")])
