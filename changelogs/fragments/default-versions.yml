@@ -4,7 +4,8 @@ breaking_changes:
     site - the default ``kube_version`` is 1.37.4, because the scheduler of 1.37.2 can crash. If your inventory does not set ``kube_version``, run
     ``upgrade``, or set it to ``1.37.2``.
   - >-
-    site - the next run updates containerd to 2.4.4 and etcd to 3.6.18, one node at a time, unless your inventory sets ``container_runtime_version`` or ``etcd_version``.
+    site - the next run updates containerd to 2.4.4 and etcd to 3.6.18, one node at a time,
+    unless your inventory sets ``container_runtime_version`` or ``etcd_version``.
     With an offline bundle, first run ``bundle`` again, also for the new images of metrics-server and the add-ons.
   - >-
     container_runtime - containerd 2.4.4 refuses some redirects of a registry, such as those of Alibaba Cloud's Enterprise registry inside a VPC.

@@ -23,6 +23,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.control_plane import Contr
 
 SCRIPT = Path(__file__).resolve().parents[2] / "roles/etcd/files/etcd_backup.py"
 SECRETS = "/api/v1/namespaces/default/secrets"
+KEY_FILE = "/etc/kubernetes/pki/encryption.yaml"
 
 
 def encryption_config(provider, name="key1"):
@@ -42,9 +43,9 @@ def secret_samples(plane, directory):
 
 def verify(config, snapshot):
     """Check the Secrets as the playbook backup_verify does."""
-    cluster = {"apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": "/keys.yaml"}]}}
+    cluster = {"apiServer": {"extraArgs": [{"name": "encryption-provider-config", "value": KEY_FILE}]}}
     backup = Backup("20270101T000000Z", {"cluster_name": "example"}, "", cluster, {}, [], {}, "", 1, len(snapshot))
-    content = Content(backup, [SavedFile("/keys.yaml", 0o600, base64.b64encode(config).decode())], {})
+    content = Content(backup, [SavedFile(KEY_FILE, 0o600, base64.b64encode(config).decode())], {})
     return check_secrets(content, io.BytesIO(snapshot))
 
 
