@@ -1,0 +1,7 @@
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: "{{ .Values.auth.user }}"
+stringData:
+  password: "{{ .Values.auth.password }}"
