@@ -22,7 +22,7 @@ import yaml
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 
-LIMITS = {60: 1.0, 600: 0.7}
+LIMITS = {60: 0.85, 600: 0.7}
 NODES = 20
 MODULES = {
     "quorum.kube.manifest": {"state": "present", "wait": False},
