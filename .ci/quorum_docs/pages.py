@@ -27,10 +27,12 @@ CHINESE = {
     "needs a database": "需要数据库",
     "needs a host": "需要主机",
     "needs a repository": "需要备份仓库",
+    "needs a role with templates": "需要带有模板的 role",
     "needs hosts": "需要主机",
     "needs internet access": "需要访问互联网",
     "needs kubectl": "需要 kubectl",
     "needs one of these systems": "需要上述系统之一",
+    "needs your mirrors": "需要你的镜像地址",
 }
 
 
