@@ -72,8 +72,12 @@ def parse_error(kubectl_error: str) -> Response:
     lines = [line.strip() for line in kubectl_error.split("\n") if not line.startswith("Warning: ")]
     message = " ".join(filter(None, lines))
     prefix = re.match(r"Error from server(?: \((\w+)\))?: ", message)
-    status, reason = (prefix[1], message[prefix.end() :]) if prefix else (None, message)
-    if status == "AlreadyExists":  # The storage comes after admission.
+    return parse_status(prefix[1] or "", message[prefix.end() :]) if prefix else parse_status("", message)
+
+
+def parse_status(status: str, reason: str) -> Response:
+    """Like `parse_error`, for the fields `reason` and `message` of the server's Status."""
+    if status == "AlreadyExists" and "denied the request" not in reason:  # The storage comes after admission.
         return Response(Verdict.ADMITTED)
     if exceeded := _EXCEEDED.match(reason):
         requested = dict(re.findall(r"([^=,]+)=([^=,]+)", exceeded[2]))
@@ -85,7 +89,7 @@ def parse_error(kubectl_error: str) -> Response:
     else:
         verdict = Verdict.UNAVAILABLE if status == "InternalError" and "webhook" in reason else Verdict.UNKNOWN
     # The random name of a pod that never exists would only confuse.
-    reason = re.sub(r'^(?:pods "[^"]*" is forbidden|The \w+ "[^"]*" is invalid)[: ]+', "", reason)
+    reason = re.sub(r'^(?:pods "[^"]*" is forbidden|(?:The \w+|Pod) "[^"]*" is invalid)[: ]+', "", reason)
     return Response(verdict, reason[:MAX_REASON_LENGTH])
 
 

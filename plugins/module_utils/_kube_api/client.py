@@ -127,11 +127,15 @@ class Client:
         content_type: str = JSON,
         *,
         repeats: bool = True,
+        user: str = "",
     ) -> Response:
-        """Send a write. If it may have taken effect, send it again only if it `repeats` and cannot create twice."""
+        """Send a write. If it may have taken effect, send it again only if it `repeats` and cannot create twice.
+
+        With `user`, impersonate that user.
+        """
         content = None if body is None else json_for_yaml(body).encode()
         is_safe = repeats and (method != "POST" or "dryRun" in (query or {}))
-        reply = self._session.send(Request(method, _target(path, query), content, content_type), is_safe)
+        reply = self._session.send(Request(method, _target(path, query), content, content_type, user=user), is_safe)
         return Response(_decoded(reply.body), warnings_of(reply.headers), reply.status == HTTPStatus.CREATED)
 
     def _serves(self, path: str) -> bool:

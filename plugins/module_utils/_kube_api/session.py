@@ -17,6 +17,7 @@ from typing import Union
 
 from .._base.errors import Problem
 from .._base.host.timeouts import scaled
+from .._kube.api.webhooks import timed_out_webhook
 from .api_reader import WRONG_FIELD, OutageError, StatusError, cluster_error
 from .transport import Reply, Request, Transport, UnreachableError
 
@@ -164,6 +165,8 @@ def _is_final(request: Request, error: Failure, failures: int) -> bool:
     """Return whether a ready server has failed often enough. With a 429, it has not begun to work on the request."""
     if _status(error) == HTTPStatus.TOO_MANY_REQUESTS:
         return False
+    if isinstance(error, StatusError) and "dryRun=" in request.target and timed_out_webhook(error.message):
+        return True  # The gate counts the timeouts of each webhook.
     return bool(_RELAYED.match(request.path)) or (isinstance(error, StatusError) and failures >= _SERVER_ERROR_ATTEMPTS)
 
 

@@ -56,6 +56,7 @@ class Request(NamedTuple):
     content_type: str = JSON
     accept: str = JSON
     limit: int | None = None
+    user: str = ""  # to impersonate
 
     @property
     def path(self) -> str:
@@ -117,6 +118,7 @@ class Transport:
     def __init__(self, options: Mapping[str, Any]) -> None:
         self._options = options
         self._pool: Any = None
+        self._process = 0  # that has opened the pool. A forked one must not use its connections.
 
     @cached_property
     def context(self) -> Context:
@@ -134,10 +136,12 @@ class Transport:
     @as_input_error()
     def send(self, request: Request, connect_seconds: float, read_seconds: float) -> Reply:
         """Send a request once. Raise UnreachableError if there is no response."""
-        if self._pool is None:
+        if self._pool is None or self._process != os.getpid():
             self.log_in()
         headers = self._headers.copy()
         headers["Accept"], headers["Content-Type"] = request.accept, request.content_type
+        if request.user:
+            headers["Impersonate-User"] = request.user
         try:
             # For a write, `request` of urllib3 1.26 would merge the repeated header Impersonate-Group.
             response = self._pool.request_encode_url(
@@ -182,7 +186,7 @@ class Transport:
         manager = self._pool_manager(
             ssl_context=tls, cert_reqs=tls.verify_mode, server_hostname=name, maxsize=_MAX_IDLE_CONNECTIONS
         )
-        self._pool = manager.connection_from_url(self.server)
+        self._pool, self._process = manager.connection_from_url(self.server), os.getpid()
         is_forwarded = isinstance(manager, urllib3.ProxyManager) and self.context.url.scheme == "http"
         self._prefix = self.server if is_forwarded else self.context.url.path
         urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # That is an explicit choice.

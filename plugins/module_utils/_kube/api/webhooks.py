@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 
 from .objects import Object, field_at, items, mappings, text
@@ -18,6 +19,15 @@ _POD_CREATION = {
     "operations": ("CREATE", "*"),
     "resources": ("pods", "pods/binding", "pods/*", "*", "*/*"),
 }
+_TIMEOUT = re.compile(
+    r'failed calling webhook "([^"]+)": .*(?:deadline exceeded|i/o timeout|handshake timeout|Timeout )'
+)
+
+
+def timed_out_webhook(message: str) -> str:
+    """Return the name of the webhook whose timeout an error of the API server reports, or ""."""
+    match = _TIMEOUT.search(message)
+    return match[1] if match else ""
 
 
 def guards_pods(webhook: Object) -> bool:

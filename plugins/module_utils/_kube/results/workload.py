@@ -10,6 +10,7 @@ from typing import NamedTuple, Optional
 
 from ..api.documents import Document
 from ..api.findings import Subject
+from ..api.objects import mapping
 from ..api.quantity import BINARY_SI, ZERO, Quantity
 from ..api.scopes import CLUSTER_SCOPED
 from ..api.workloads import PodTemplateRef
@@ -18,6 +19,7 @@ from ..resources.requests import memory_limit, pod_limits
 from ..resources.resource_lists import containers
 from ..resources.resource_names import MEMORY
 from ..scheduling.cluster.pod import Pod, PodInfo
+from ..scheduling.cluster.pod_answers import PodAnswer
 from ..scheduling.simulation.forecasts import Forecast
 from ..scheduling.simulation.survival import Survival
 from ..validation.field import FieldError
@@ -42,6 +44,12 @@ class WorkloadReport(NamedTuple):
     forecast: Forecast = Forecast()
     neighbors: Optional[Mapping[str, Sequence[Pod]]] = None  # The cluster's other pods by node, if they are known.
     environment: str = ""  # of its release, in a repository
+    answer: Optional[PodAnswer] = None  # to the dry run of one of its pods
+
+    @property
+    def pod(self) -> PodTemplateRef:
+        """The template with what admission has changed in a dry run."""
+        return as_admitted(self.template, self.answer)
 
     @property
     def title(self) -> str:
@@ -99,6 +107,16 @@ class RankedPod(NamedTuple):
     namespace: str
     name: str
     claim: MemoryClaim
+
+
+def as_admitted(template: PodTemplateRef, answer: Optional[PodAnswer]) -> PodTemplateRef:
+    """Return a template with what admission has changed in the dry run of its pod."""
+    if not (answer and answer.is_admitted):
+        return template
+    metadata = template.metadata
+    if answer.labels:
+        metadata = {**metadata, "labels": {**mapping(metadata.get("labels")), **answer.labels}}
+    return template._replace(metadata=metadata, spec=answer.pod_spec(template.spec))
 
 
 def subject_of(document: Document, namespace: str) -> Subject:

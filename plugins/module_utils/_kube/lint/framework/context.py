@@ -27,6 +27,7 @@ from ...scheduling.cluster.injection import Injection
 from ...scheduling.cluster.node import parse_node
 from ...scheduling.cluster.node_set import NodeSet
 from ...scheduling.cluster.pod import is_terminal
+from ...scheduling.cluster.pod_answers import PodAnswer
 from ...scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
 from ...scheduling.cluster.storage import Storage
 from ...scheduling.cluster.terms import pod_selector
@@ -59,6 +60,7 @@ class CheckContext:
     With `is_pruned`, the documents come from a snapshot, so they lack some fields.
     The documents are those of `after_apply`, and `kept` has the fields that it has added to each workload.
     `lookups` has the ConfigMaps and Secrets about which a live cluster was asked, by kind, namespace and name.
+    `pod_answers` has the results of the dry runs of pods.
     """
 
     def __init__(
@@ -82,6 +84,7 @@ class CheckContext:
         is_pruned: bool = False,
         kept: Optional[Mapping[WorkloadKey, Sequence[KeptField]]] = None,
         lookups: Optional[Mapping[tuple[str, str, str], Lookup]] = None,
+        pod_answers: Optional[Mapping[WorkloadKey, PodAnswer]] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
@@ -97,6 +100,7 @@ class CheckContext:
         self.is_pruned = is_pruned
         self.kept_fields = kept or {}
         self.lookups = lookups or {}
+        self.pod_answers = pod_answers or {}
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.derived_workloads: list[Workload] = []  # An operator builds their pods, so only their labels count.
@@ -394,25 +398,45 @@ class CheckContext:
                 ranges.setdefault(namespace, []).append(parse_limit_range(value))
         return ranges
 
+    def admitted_pod(self, workload: Workload) -> Optional[PodAnswer]:
+        """Return the answer to the dry run of a pod, if the API server has admitted one."""
+        answer = self.pod_answers.get(workload.key)
+        return answer if answer and answer.is_admitted and workload.owner.is_built_in else None
+
+    def own_spec(self, workload: Workload) -> Object:
+        """Return the pod spec with the resources that a webhook has set in a dry run, but without its containers."""
+        answer = self.admitted_pod(workload)
+        return answer.with_resources(workload.spec) if answer and answer.changes else workload.spec
+
     def admitted_spec(self, workload: Workload) -> Object:
-        """Return the pod spec after defaulting and the LimitRanger, Priority and RuntimeClass admission plugins."""
+        """Return `own_spec` after defaulting and the LimitRanger, Priority and RuntimeClass admission plugins."""
         if workload not in self._admitted:
-            self._admitted[workload] = self._admission.admit(workload.spec, workload.namespace)[0]
+            self._admitted[workload] = self.admission.admit(self.own_spec(workload), workload.namespace)[0]
         return self._admitted[workload]
 
+    def created_spec(self, workload: Workload) -> Object:
+        """Return `admitted_spec` with all that admission has added to the pod in a dry run."""
+        answer = self.admitted_pod(workload)
+        if not (answer and answer.changes):
+            return self.admitted_spec(workload)
+        return self.admission.admit(answer.pod_spec(workload.spec), workload.namespace)[0]
+
     def running_spec(self, workload: Workload) -> Object:
-        """Return `admitted_spec` with what webhooks have added to the pods of the workload that run today."""
+        """Return `created_spec`. Without a dry run, it has what webhooks have added to the pods that run today."""
+        if self.admitted_pod(workload):
+            return self.created_spec(workload)
         spec = self._injection.spec_of(workload.ref) if self.updates.old_pods(workload.ref) else workload.spec
         if spec is workload.spec or not self.has_valid_types(spec, "PodSpec"):
             return self.admitted_spec(workload)
-        return self._admission.admit(spec, workload.namespace)[0]
+        return self.admission.admit(spec, workload.namespace)[0]
 
     @cached_property
     def _injection(self) -> Injection:
         return Injection(self.snapshot or Snapshot(()))
 
     @cached_property
-    def _admission(self) -> Admission:
+    def admission(self) -> Admission:
+        """The model of the built-in admission plugins, after the release."""
         applied = self.after_apply("LimitRange").items()
         ranges = [in_namespace(each, key[0]) for key, each in applied if self.has_valid_types(each, "LimitRange")]
         priorities = self.after_apply("PriorityClass", "scheduling.k8s.io").values()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An object or pod that a ValidatingAdmissionPolicy denies or warns about. The messages are kube-apiserver's."""
+"""A pod that the API server denies in a dry run, or an object or pod that a ValidatingAdmissionPolicy objects to."""
 
 from __future__ import annotations
 
@@ -9,9 +9,33 @@ from ...api.findings import BLOCKED, FRAGILE
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.rollouts import rejected_pods
+
+_AS_USER = "The pod was sent as you, not as its controller, and a policy can treat the two differently"
 
 
 def check(context: CheckContext) -> Diagnostics:
+    yield from _denied_in_dry_run(context)
+    yield from _predicted(context)
+
+
+def _denied_in_dry_run(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads:
+        answer = context.pod_answers.get(workload.key)
+        if not (answer and answer.denial and workload.owner.is_built_in):
+            continue
+        message = f"the API server denies its pods: {answer.denial}"
+        if not answer.is_impersonated:
+            message = f"{message.rstrip('.')}. {_AS_USER}"
+        fix = "change the manifest, or the policy that denies the pods"
+        if "failed calling webhook" in answer.denial:
+            fix = "repair the webhook"
+        certainty = FRAGILE if workload.replicas == 0 else BLOCKED
+        yield rejected_pods(context, Diagnostic(workload, certainty, workload.ref.path, message, fix))
+
+
+def _predicted(context: CheckContext) -> Diagnostics:
+    """The messages are kube-apiserver's."""
     if not context.has_admission:
         return
     from ..support.admission import POLICY, run_admission  # Most runs need not load it.

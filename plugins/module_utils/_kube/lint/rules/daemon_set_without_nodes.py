@@ -31,7 +31,8 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         if workload.kind != "DaemonSet" or not (cluster := context.cluster):
             continue
-        spec = with_daemon_tolerations(context.running_spec(workload))
+        answer = context.admitted_pod(workload)  # The controller selects the nodes before admission changes a pod.
+        spec = with_daemon_tolerations(answer.stored_spec(workload.spec) if answer else context.running_spec(workload))
         cycle = CycleState(PodInfo(workload.namespace, workload.labels, spec, context.gates), cluster, Profile())
         lost = _lost_nodes(context, workload, cycle)
         if cycle.selected_nodes & ~cycle.untolerated_nodes:

@@ -16,7 +16,7 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         ranges = context.limit_ranges.get(workload.namespace, [])
         if any(each.requests or each.limits for each in ranges):
-            before = qos_class(default_pod_spec(workload.spec, context.gates), context.gates)
+            before = qos_class(default_pod_spec(context.own_spec(workload), context.gates), context.gates)
             after = qos_class(context.admitted_spec(workload), context.gates)
             if before != after:
                 names = ", ".join(each.name for each in ranges)

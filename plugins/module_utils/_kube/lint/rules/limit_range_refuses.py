@@ -21,7 +21,7 @@ REQUESTS = "spec.resources.requests"
 
 def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
-        if not (ranges := context.limit_ranges.get(workload.namespace)):
+        if context.admitted_pod(workload) or not (ranges := context.limit_ranges.get(workload.namespace)):
             continue
         errors = violations(context.admitted_spec(workload), ranges, context.gates)
         if errors := errors or list(defaults_below_requests(workload.spec, ranges)):

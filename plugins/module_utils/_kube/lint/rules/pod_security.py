@@ -44,7 +44,7 @@ def _check_workload(context: CheckContext, workload: Workload, policies: Namespa
     field = workload.ref.spec_path
     fix = f"change these fields, or the labels {LABEL}* of the Namespace {workload.namespace}"
     creates_pods = workload.replicas != 0 and workload.kind != "PodTemplate"
-    if found := details(policies.enforce, template=False):
+    if not context.admitted_pod(workload) and (found := details(policies.enforce, template=False)):
         message = f"violates PodSecurity {policies.enforce}: {found}"
         is_custom = not workload.owner.is_built_in  # An operator may complete the template.
         certainty = BLOCKED if creates_pods else FRAGILE

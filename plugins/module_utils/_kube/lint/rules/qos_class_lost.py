@@ -26,7 +26,7 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         if not any({"cpu", "memory"}.issubset(resources_of(entry, LIMITS)) for entry in containers(workload.spec)):
             continue
-        written = default_pod_spec(workload.spec, gates)
+        written = default_pod_spec(context.own_spec(workload), gates)
         main = main_container(workload, written)
         if uses_pod_level(written, gates) or not _is_guaranteed(main, gates):
             continue
@@ -37,6 +37,10 @@ def check(context: CheckContext) -> Diagnostics:
             continue
         own_names = {container.get("name") for _path, container in workload.containers}
         own = [owner for owner in culprits if owner.value.get("name") in own_names]
+        if context.admitted_pod(workload) and not context.updates.old_pods(workload.ref):
+            culprits = own  # The note about the dry run names the other containers, and the class.
+        if not culprits:
+            continue
         injected = [owner for owner in culprits if owner not in own]
         titles = " and ".join(owner.title if owner in own else f"the injected {owner.title}" for owner in culprits)
         message = (
@@ -64,8 +68,8 @@ def _injector_fix(container: Object) -> str:
 
 
 def _future_sidecars(context: CheckContext, workload: Workload) -> Diagnostics:
-    """Only a running pod shows the resources of an injected container."""
-    if context.updates.old_pods(workload.ref):
+    """Only a running pod or a dry run shows the resources of an injected container."""
+    if context.updates.old_pods(workload.ref) or context.admitted_pod(workload):
         return
     annotations = mapping(workload.ref.metadata.get("annotations"))
     namespace = context.namespace_labels(workload.namespace)

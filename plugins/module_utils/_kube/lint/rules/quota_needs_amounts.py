@@ -17,7 +17,7 @@ from ..support.rollouts import rejected_pods
 def check(context: CheckContext) -> Diagnostics:
     for quota in quotas(context):
         for workload in context.pods.select(quota.namespace, EVERYTHING):
-            spec = context.admitted_spec(workload)
+            spec = context.created_spec(workload)
             missing = "; ".join(missing_amounts(quota, spec, context.gates))
             if missing and quota.applies_to(spec, context.gates):
                 message = f"ResourceQuota {quota.name} rejects the pods: must specify {missing}"

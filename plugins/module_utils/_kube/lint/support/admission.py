@@ -14,7 +14,9 @@ from ...api.cel import EvaluationError
 from ...api.objects import Object, field_at, items, mapping, mappings, text
 from ...api.selectors import selects
 from ...api.snapshot_fields import is_partial
+from ...scheduling.cluster.pod_answers import PodAnswer
 from ...scheduling.cluster.terms import pod_selector
+from ...scheduling.cluster.updates import contains
 from ...validation.admission.matching import Request, labels_of, match_doubts
 from ...validation.admission.policies import Expressions
 from ..framework.context import CheckContext
@@ -59,6 +61,10 @@ def run_admission(context: CheckContext) -> AdmissionResult:
     policies = _bound(context.after_apply(POLICY, GROUP), context.after_apply(f"{POLICY}Binding", GROUP))
     mutating = _bound(context.existing(MUTATING_POLICY), context.existing(f"{MUTATING_POLICY}Binding"))
     for target, request in requests_of(context):
+        answer = context.pod_answers.get(target.key) if isinstance(target, Workload) else None
+        if answer and answer.is_answered:
+            _evaluate_after_dry_run(context, target, request, policies, answer, result)
+            continue
         mutators = list(_webhooks(context, MUTATING_WEBHOOKS, request))
         mutators += (
             f"{MUTATING_POLICY} {name_of(policy)}"
@@ -75,6 +81,37 @@ def run_admission(context: CheckContext) -> AdmissionResult:
             if (doubts := _policy_doubts(policy, binding, request)) is not None:
                 _evaluate(context, target, request, (policy, binding), doubts + unchanged, result)
     return result
+
+
+def _evaluate_after_dry_run(
+    context: CheckContext,
+    target: Target,
+    request: Request,
+    policies: list[tuple[Object, Object]],
+    answer: PodAnswer,
+    result: AdmissionResult,
+) -> None:
+    """The server has run the policies of the cluster. Only those that the release changes may still deny the pod."""
+    for pair in policies:
+        if (doubts := _policy_doubts(*pair, request)) is None:
+            continue
+        if _is_changed(context, *pair):
+            if answer.changes:
+                doubts.append("admission does not correct it")
+            _evaluate(context, target, request, pair, doubts, result)
+        elif "Warn" in items(pair[1]["spec"].get("validationActions")):
+            warned = AdmissionResult([], [])
+            _evaluate(context, target, request, pair, doubts, warned)
+            result.violations.extend(each for each in warned.violations if not each.denies)
+
+
+def _is_changed(context: CheckContext, policy: Object, binding: Object) -> bool:
+    """Return whether the release may change a policy, its binding or its parameters."""
+    for value in (policy, binding):
+        stored = context.existing(text(value.get("kind"))).get(("", name_of(value)), {})
+        if stored is not value and not contains(stored.get("spec"), value["spec"]):
+            return True
+    return bool(context.of_kind(text(field_at(policy, "spec.paramKind.kind"))))
 
 
 def _bound(

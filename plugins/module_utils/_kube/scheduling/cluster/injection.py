@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What mutating admission adds to pods, as far as the running pods show it.
+"""What mutating admission adds to pods, as far as a dry run or the running pods show it.
 
 Webhooks inject sidecars and placement rules. The plugin ExtendedResourceToleration, which many managed clusters
 enable, adds a toleration for each extended resource (Kubernetes plugin/pkg/admission/extendedresourcetoleration).
@@ -17,6 +17,7 @@ from ...api.edits import with_changes
 from ...api.objects import NO_SCHEDULE, Object, field_at, mapping, mappings, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.workloads import PodTemplateRef
+from .pod_answers import PodAnswer
 from .snapshot import Snapshot, namespaced_name
 
 _CONTAINERS = ("initContainers", "containers")
@@ -72,8 +73,15 @@ class Injection:
     def __init__(self, snapshot: Snapshot) -> None:
         self._snapshot = snapshot
 
+    def answer_for(self, template: PodTemplateRef) -> Optional[PodAnswer]:
+        """Return the answer to the dry run of a pod, if the API server has admitted one."""
+        answer = self._snapshot.pod_answers.get(template.key)
+        return answer if answer and answer.is_admitted and not template.role else None
+
     def spec_of(self, template: PodTemplateRef) -> Object:
-        """Return the pod spec with what all running pods of the workload have, and their template lacks."""
+        """Return the pod spec of the dry run, or else with what all running pods have, and their template lacks."""
+        if answer := self.answer_for(template):
+            return answer.pod_spec(template.spec)
         spec, stored = template.spec, self._templates.get(template.key, {})
         previous = mapping(stored.get("spec"))
         pods = [mapping(each.get("spec")) for each in self._snapshot.replaced.get(template.key, ())]

@@ -13,6 +13,7 @@ from ...api.snapshot_fields import KIND as HEADER_KIND
 from ...api.snapshot_fields import header_kinds
 from ...api.versions import is_too_new
 from ...api.workloads import WorkloadKey
+from .pod_answers import PodAnswer
 
 Document = Mapping[str, Any]
 
@@ -38,6 +39,7 @@ class Snapshot:
         self.forbidden: frozenset[str] = frozenset()  # the kinds that its reader was not allowed to list
         self.replaced: dict[WorkloadKey, list[Document]] = {}  # the pods of the workloads that a release updates
         self.dry_runs: dict[WorkloadKey, DryRun] = {}
+        self.pod_answers: Mapping[WorkloadKey, PodAnswer] = {}  # for the workloads of a release
         self.future_nodes: frozenset[str] = frozenset()  # An autoscaler adds these only for pods that fit nowhere else.
         self._objects: dict[str, list[Document]] = {}
         self._complete_kinds: set[str] = set()
@@ -89,6 +91,7 @@ class Snapshot:
         copy.replaced = {key: list(pods) for key, pods in self.replaced.items()}
         copy.dry_runs, copy.future_nodes, copy.forbidden = dict(self.dry_runs), self.future_nodes, self.forbidden
         copy.header, copy._complete_kinds = self.header, set(self._complete_kinds)
+        copy.pod_answers = self.pod_answers
         copy._objects = {kind: list(documents) for kind, documents in self._objects.items()}
         return copy
 

@@ -54,18 +54,25 @@ def create_replicas(
     template: PodTemplateRef, admission: Admission, cluster: Cluster, revision: str
 ) -> Iterator[Replica]:
     """Yield the admitted pods in the order of creation. A template with zero replicas yields one."""
-    spec = admission.injection.spec_of(template)
+    spec, answer = admission.injection.spec_of(template), admission.injection.answer_for(template)
     spec = with_daemon_tolerations(spec) if template.kind == "DaemonSet" else spec
     spec, missing = admission.admit(spec, template.namespace)
     labels = string_map(template.metadata.get("labels"))
-    labels = {**labels, **dict.fromkeys(REVISION_LABELS.get(template.kind, ()), revision)}
+    labels = {
+        **labels,
+        **(answer.labels if answer else {}),
+        **dict.fromkeys(REVISION_LABELS.get(template.kind, ()), revision),
+    }
     status = template.owner.get("status") if template.is_pod else None
     pod_info = PodInfo(
         template.namespace, labels, spec, cluster.gates, status, _controller_selector(template, revision)
     )
     if template.kind == "DaemonSet":
-        for number, node in enumerate(_daemon_nodes(pod_info, cluster)):
-            yield Replica(Pod(f"{template.name}-{node}", _pinned(pod_info, node)), number, missing, daemon_node=node)
+        # The controller selects the nodes before admission changes a pod.
+        stored = replace(pod_info, spec=with_daemon_tolerations(answer.stored_spec(template.spec))) if answer else None
+        for number, node in enumerate(_daemon_nodes(stored or pod_info, cluster)):
+            pinned = replace(pod_info, spec=on_node(spec, node, keeps_terms=answer is not None))
+            yield Replica(Pod(f"{template.name}-{node}", pinned), number, missing, daemon_node=node)
         return
     prefix = f"{template.name}-{template.role.name}" if template.role else template.name
     for number in range(1 if template.is_pod else max(1, template.replicas or 0)):
@@ -136,9 +143,13 @@ def _daemon_nodes(pod_info: PodInfo, cluster: Cluster) -> list[str]:
     return node_names(nodes & cycle.selected_nodes & ~cycle.untolerated_nodes, cluster.names)
 
 
-def _pinned(pod_info: PodInfo, node: str) -> PodInfo:
-    """Replace the required node affinity with the node's name (ReplaceDaemonSetPodNodeNameNodeAffinity)."""
-    term = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]}
-    node_affinity = {**affinity_of(pod_info.spec, "nodeAffinity"), REQUIRED: {"nodeSelectorTerms": [term]}}
-    affinity = {**mapping(pod_info.spec.get("affinity")), "nodeAffinity": node_affinity}
-    return replace(pod_info, spec={**pod_info.spec, "affinity": affinity})
+def on_node(spec: Mapping[str, Any], node: str, keeps_terms: bool = False) -> Mapping[str, Any]:
+    """Replace the required node affinity with the node's name (ReplaceDaemonSetPodNodeNameNodeAffinity).
+
+    With `keeps_terms`, the name is added to each term, because a webhook may have written that one.
+    """
+    node_affinity = affinity_of(spec, "nodeAffinity")
+    kept = list(mappings(mapping(node_affinity.get(REQUIRED)).get("nodeSelectorTerms"))) if keeps_terms else []
+    name = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]}
+    node_affinity = {**node_affinity, REQUIRED: {"nodeSelectorTerms": [{**term, **name} for term in kept or [{}]]}}
+    return {**spec, "affinity": {**mapping(spec.get("affinity")), "nodeAffinity": node_affinity}}
