@@ -194,7 +194,8 @@ def test_a_release_makes_its_own_namespace_definitions_and_accounts(plane: Contr
     applied = gate(objects)
     removed = gate(objects, state="absent")
 
-    assert ["not-asked"] == rules_of(faulty, "note"), faulty["findings"]
+    notes = [(each["rule"], each["object"]["kind"]) for each in faulty["findings"] if each["severity"] == "note"]
+    assert [("not-asked", "Gadget"), ("not-asked", "Deployment")] == notes, faulty["findings"]
     assert ["refused"] == rules_of(faulty)
     assert kinds == [each["kind"] for each in applied["applied"]]
     assert kinds[::-1] == [each["kind"] for each in removed["applied"]]

@@ -87,12 +87,7 @@ def run_gate(
     server = _server(options) if send and options.state != GATED else ""
     dry_runs = None
     if send and (options.state != GATED or options.dry_run == "server"):
-        from .apply.dry_run import with_one_dry_run, with_template_changes
-
-        send = with_one_dry_run(send)
-        dry_runs = Server(partial(with_template_changes, send=send))
-        if options.state == GATED:
-            dry_runs = dry_runs._replace(after=partial(_dry_run, send))
+        send, dry_runs = _with_dry_runs(send, options)
     result = run_checks(request, date.today(), dry_runs)
     result = result._replace(server=server, origin=_origin(request) if result.capacity else "")
     if not dry_runs:
@@ -183,6 +178,21 @@ def _origin(request: Request) -> str:
                 datetime.now(timezone.utc).isoformat("T", "seconds"),
             )
     return ", ".join(filter(None, (name, re.sub(r"T(..:..).*(Z|\+00:00)$", r" \1 UTC", time) or "time unknown")))
+
+
+def _with_dry_runs(send: Send, options: GateOptions) -> tuple[Send, Server]:
+    """Return a sender that sends no dry run twice, and the steps that use it."""
+    from ...module_utils._kube_api.kube_api import connect
+    from .apply.dry_run import with_admitted_pods, with_one_dry_run, with_template_changes
+    from .apply.pod_sender import PodSender
+    from .apply.silent_webhooks import SilentWebhooks
+
+    with connect(options.cluster.access) as client:
+        silent = SilentWebhooks(client)
+    send = with_one_dry_run(silent.guard(send))
+    pods = partial(with_admitted_pods, send=send, sender=PodSender(client, silent))
+    steps = Server(partial(with_template_changes, send=send), pods)
+    return send, steps._replace(after=partial(_dry_run, send)) if options.state == GATED else steps
 
 
 def _dry_run(send: Send, request: Request, result: GateResult) -> GateResult:

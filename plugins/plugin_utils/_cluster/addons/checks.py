@@ -63,8 +63,13 @@ def gate_findings(addon: Addon, request: Request) -> list[Finding]:
     found, omissions = predict(live, request.manifests.gates, check)
     findings = [*found, *(omission.finding for omission in omissions)]
     tolerated = {*LACK_OF_ROOM, *MISSING_NODES} if addon.network else ()
+    intercepted = {
+        subject for each in findings if each.skipped and each.skipped.for_pods for subject in each.skipped.objects
+    }
 
     def is_warning(finding: Finding) -> bool:
+        if finding.rule == "not-asked":  # A run shows no notes. This one matters if a webhook or policy sees the pods.
+            return finding.object in intercepted
         return finding.rule in tolerated if finding.is_blocking else finding.is_skipped_check
 
     return [each._replace(severity=WARNING) if is_warning(each) else each for each in findings]

@@ -17,8 +17,13 @@ from ....module_utils._kube.results.apply import ObjectResult
 from ....module_utils._kube_api.kube_api import list_objects
 from ..._gate.apply.apply import Applier
 from ..._gate.apply.dependencies import lacks_webhook
+from ..._gate.apply.dry_run import with_planned_pods
+from ..._gate.apply.pod_sender import PodSender
+from ..._gate.apply.silent_webhooks import SilentWebhooks
 from ..._gate.apply.writes import send
+from ..._gate.checks.stored_objects import as_stored
 from ..._gate.request.options import GateOptions
+from ..._gate.request.request import Request
 from .checks import gate_options
 from .records import Reference
 
@@ -52,7 +57,21 @@ class Cluster(NamedTuple):
                 method = ADDON._replace(manager=owner) if owner and is_shared else options.apply_method
                 yield from send(self.client, list(group), options._replace(apply_method=method), check)
 
-        return Applier(documents, gate_options(**params), send_as_owner)
+        def send_once(objects: Sequence[ObjectResult], options: GateOptions, check: bool) -> Iterable[ObjectResult]:
+            """A later attempt asks a silent webhook again."""
+            return SilentWebhooks(self.client).guard(send_as_owner)(objects, options, check)
+
+        return Applier(documents, gate_options(**params), send_once)
+
+    def with_admitted_pods(self, request: Request, plan: Sequence[ObjectResult]) -> Request:
+        """Return the request with the answer to one pod of each workload. Repeat while a webhook fails."""
+        deadline, stored = time.monotonic() + self.timeout, as_stored(request)
+        while True:
+            asked = with_planned_pods(stored, plan, PodSender(self.client, SilentWebhooks(self.client)))
+            has_failed = any("failed calling webhook" in answer.denial for answer in asked.pod_answers.values())
+            if not has_failed or time.monotonic() > deadline:
+                return request.with_pod_answers(asked.pod_answers)
+            time.sleep(RETRY_SECONDS)
 
     def until_webhooks_respond(self, attempt: Callable[[], list[ObjectResult]]) -> list[ObjectResult]:
         """Repeat while only webhooks fail. One responds some seconds after its pod has become ready."""

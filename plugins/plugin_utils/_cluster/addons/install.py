@@ -118,13 +118,14 @@ class Installer:
             self._refuse_takeover(addon, references)
         context = self._context(references)
 
-        plan = self._dry_run([*context, *documents], params, owner)
-        plan = [each for each in plan if Reference.of(each.subject) in references]
+        answers = self._dry_run([*context, *documents], params, owner)
+        plan = [each for each in answers if Reference.of(each.subject) in references]
         changes = [result for result in plan if result.changed]
         if is_current and not changes and not any(each.error for each in plan):
             return Outcome()
         settings = {**params, "scheduler_config": self._scheduler_config}
         request = gate_request([*context, *documents, *hooks], settings, cluster.client)
+        request = cluster.with_admitted_pods(request, answers)
         findings = [*gate_findings(addon, request), *delete_hook_findings(documents, namespace)]
         findings = without_answered(findings, documents, plan)
         _raise_errors(REJECTED, findings, plan)

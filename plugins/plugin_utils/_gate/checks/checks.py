@@ -31,6 +31,7 @@ from .causes import with_causes
 from .fragments import with_fragments
 from .needed_kinds import with_forbidden_kinds
 from .other_workloads import blocked_workload_findings, unknown_successor_findings
+from .pod_answers import with_pod_answers
 from .stored_objects import as_stored, as_written
 from .unchecked import unchecked_successor_findings, with_unchecked_pods
 from .unknown_values import check_with_unknown_values
@@ -42,6 +43,7 @@ class Server(NamedTuple):
     """What a dry run adds to each release: to the request before its checks, and to their result."""
 
     before: Callable[[Request], Request] = lambda request: request
+    pods: Callable[[Request], Request] = lambda request: request  # gets the workloads as they will be stored
     after: Callable[[Request, GateResult], GateResult] = lambda _request, result: result
 
 
@@ -60,6 +62,7 @@ def run_checks(request: Request, today: date, server: Server | None = None) -> G
     else:
         result = _check_release(request, today, server)
     result = result.with_findings(unread)._replace(skipped_files=request.skipped_files, undeployed=request.undeployed)
+    request = request.with_pod_answers({each.template.key: each.answer for each in result.workloads if each.answer})
     if request.options.drain:
         from .drains import with_drains
 
@@ -98,7 +101,7 @@ def _with_fatal_warnings(result: GateResult) -> GateResult:
 
 
 def _check_release(request: Request, today: date, server: Server) -> GateResult:
-    request = as_stored(server.before(request))
+    request = server.pods(as_stored(server.before(request)))
     validation = Validation(request)
 
     def check(changed: Request) -> GateResult:
@@ -188,6 +191,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         is_built=request.is_built or request.options.kustomize,
         kept=request.kept,
         lookups=request.lookups,
+        pod_answers=request.pod_answers,
     )
     lint = run_rules(context)
     findings = [
@@ -198,7 +202,7 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
         *result.findings,
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
-    result = with_unchecked_pods(with_causes(result, lint.findings), request, paths)
+    result = with_unchecked_pods(with_pod_answers(with_causes(result, lint.findings)), request, paths)
     return result._replace(findings=with_fragments(result.findings, result.workloads, request.is_final))
 
 

@@ -13,11 +13,11 @@ from ....module_utils._input.schedule_options import schedule_request
 from ....module_utils._kube.api.documents import Document, Documents
 from ....module_utils._kube.api.exports import without_past_and_derived
 from ....module_utils._kube.api.objects import HOSTNAME, Object, int_or_default, text
-from ....module_utils._kube.api.workloads import pod_templates
+from ....module_utils._kube.api.workloads import WORKLOADS, pod_templates
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.qos import decoding_errors, limit_ranges_by_namespace, pod_qos, with_injected
 from ....module_utils._kube.results.schedule import ScheduleReport, release_report
-from ....module_utils._kube.results.workload import WorkloadReport
+from ....module_utils._kube.results.workload import WorkloadReport, as_admitted
 from ....module_utils._kube.scheduling.cluster.injection import Injection
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ....module_utils._kube.scheduling.results.admission import Admission
@@ -25,6 +25,7 @@ from ....module_utils._kube.scheduling.simulation.forecasts import Forecast
 from ....module_utils._kube.scheduling.simulation.survival import Survival
 from ..request.request import Request
 from .other_workloads import rejected_workloads, stranded_workload_findings
+from .pod_answers import with_written_paths
 from .validation import Validation
 
 
@@ -52,7 +53,12 @@ def with_workloads(
         for template in templates:
             limit_ranges = ranges.get(template.namespace, ())
             qos = validation.qos_of(owner, template, limit_ranges) if decodable else None
-            if qos and template.key in request.snapshot.replaced:
+            answer = request.pod_answers.get(template.key) if decodable and template.kind in WORKLOADS else None
+            pod = as_admitted(template, answer)
+            if qos and answer and answer.is_admitted:
+                if answer.changes:
+                    qos = with_written_paths(qos, pod_qos(owner.subject, pod, gates, request.node, limit_ranges))
+            elif qos and template.key in request.snapshot.replaced:
                 spec = injection.spec_of(template)
                 if not schemas.of(spec, "PodSpec")[0]:
                     running = pod_qos(owner.subject, template._replace(spec=spec), gates, request.node, limit_ranges)
@@ -62,12 +68,13 @@ def with_workloads(
                 template=template,
                 errors=owner.errors,
                 qos=qos,
-                priority=priority_of(template.spec),
+                priority=priority_of(pod.spec),
                 placements=[each for each in by_document[id(owner.document)] if each.template.path == template.path],
                 simulated_losses=simulated,
                 failed_losses=failed_losses.get(id(template.owner), ()),
                 forecast=schedule.forecasts.get((template.key, template.path), Forecast()),
                 neighbors=schedule.neighbors,
+                answer=answer,
             )
             workloads.append(workload)
     result = result._replace(workloads=workloads, unreadable=unreadable)

@@ -10,18 +10,18 @@ import re
 import shutil
 import subprocess
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from http import HTTPStatus
 
 from ....module_utils._base.errors import InputError, Problem
 from ....module_utils._kube.api.objects import Object
-from ....module_utils._kube.api.workloads import flatten_list
+from ....module_utils._kube.api.workloads import WORKLOADS, flatten_list
 from ....module_utils._kube.results.apply import ApiError, ObjectResult
 from ..apply.dependencies import lacks_webhook
 from ..apply.diffs import with_change
-from ..apply.dry_run import ROLLING_KINDS
+from ..apply.release_changes import POD_DEPENDENCIES
 from ..request.options import GateOptions
 
 PARALLEL_REQUESTS = 4
@@ -45,7 +45,7 @@ _QUOTED = re.compile(
 
 def dry_run(
     access: Sequence[str], objects: Sequence[ObjectResult], options: GateOptions, _check: bool
-) -> list[ObjectResult]:
+) -> Iterator[ObjectResult]:
     """A `Send` for dry runs. `access` are flags of kubectl.
 
     Raise `InputError` if kubectl is missing, or fails without a response of the API server.
@@ -59,7 +59,9 @@ def dry_run(
         force = str(method.forces_conflicts or not method.server_side).lower()
         command += ["--server-side", f"--field-manager={method.manager}", f"--force-conflicts={force}"]
     with ThreadPoolExecutor(PARALLEL_REQUESTS) as pool:
-        return list(pool.map(partial(_send, command, getter, options.manifests.namespace), objects))
+        for start in range(0, len(objects), PARALLEL_REQUESTS):  # The caller stops after the timeout of a webhook.
+            batch = objects[start : start + PARALLEL_REQUESTS]
+            yield from list(pool.map(partial(_send, command, getter, options.manifests.namespace), batch))
 
 
 def _send(command: Sequence[str], getter: Sequence[str], namespace: str, sent: ObjectResult) -> ObjectResult:
@@ -74,19 +76,20 @@ def _send(command: Sequence[str], getter: Sequence[str], namespace: str, sent: O
 
 
 def _apply(command: Sequence[str], getter: Sequence[str], namespace: str, sent: ObjectResult) -> ObjectResult:
-    """The result for a stored workload has a diff, which shows whether a rollout starts."""
+    """The result for a workload, or for an object that its pods depend on, has the returned object and a diff."""
     manifest = sent.manifest
     metadata = {**manifest["metadata"], "namespace": manifest["metadata"].get("namespace") or namespace}
     content = json.dumps({**manifest, "metadata": metadata})
-    found = _run(getter, content).stdout if manifest["kind"] in ROLLING_KINDS else ""
+    is_compared = manifest["kind"] in WORKLOADS or manifest["kind"] in POD_DEPENDENCIES
+    found = _run(getter, content).stdout if is_compared else ""
     stored = list(flatten_list(json.loads(found))) if found else []
-    done = _run([*command, "--output=json"] if stored else command, content)
+    done = _run([*command, "--output=json"] if is_compared else command, content)
     lines = done.stderr.splitlines()
     warnings = [
         line.removeprefix("Warning: ") for line in lines if re.match("Warning: (?!resource .* is missing the)", line)
     ]
-    if done.returncode == 0 and stored:
-        return with_change(sent, stored[0], json.loads(done.stdout))._replace(warnings=warnings)
+    if done.returncode == 0 and is_compared:
+        return with_change(sent, stored[0] if stored else {}, json.loads(done.stdout))._replace(warnings=warnings)
     if done.returncode == 0:
         return sent._replace(changed=" unchanged " not in done.stdout, warnings=warnings)
     output = "\n".join(line for line in lines if not line.startswith("Warning: "))

@@ -121,7 +121,7 @@ def _in_namespace(value: Object, subject: Subject) -> Object:
 
 
 def _match_input(workload: WorkloadReport) -> dict[str, Any]:
-    template = workload.template
+    template = workload.pod
     return {
         **template.owner,
         "metadata": {**mapping(template.owner.get("metadata")), "namespace": template.namespace},

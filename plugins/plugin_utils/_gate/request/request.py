@@ -37,6 +37,7 @@ from ....module_utils._kube.kubelet.cgroups import NodeMemory
 from ....module_utils._kube.lint.framework.creators import Lookup
 from ....module_utils._kube.results.gate import ABSENT, GATED, NO_MANIFEST, PRESENT
 from ....module_utils._kube.scheduling.cluster.owners import without_replaced_pods
+from ....module_utils._kube.scheduling.cluster.pod_answers import PodAnswer
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.scaling.planned_nodes import with_daemon_pods
 from ....module_utils._kube.validation.custom.catalog import CRD
@@ -101,6 +102,7 @@ class Request(NamedTuple):
     guesses_namespace: bool = False  # of a chart, because the user has named none
     kept: Mapping[WorkloadKey, Sequence[KeptField]] | None = None  # what `as_stored` has added, once it has run
     lookups: Mapping[tuple[str, str, str], Lookup] = {}  # of `with_lookups`
+    pod_answers: Mapping[WorkloadKey, PodAnswer] = {}
 
     @property
     def snapshot(self) -> Snapshot:
@@ -117,6 +119,14 @@ class Request(NamedTuple):
             return self
         cluster, gates = self.clusters[file]
         return self._replace(cluster=cluster, manifests=self.manifests._replace(gates=gates))
+
+    def with_pod_answers(self, answers: Mapping[WorkloadKey, PodAnswer]) -> Request:
+        """Return the request with the results of the dry runs of pods. The simulation reads them in the snapshot."""
+        if not (answers and self.cluster):
+            return self._replace(pod_answers=answers)
+        snapshot = self.snapshot.copy()
+        snapshot.pod_answers = answers
+        return self._replace(cluster=self.cluster._replace(snapshot=snapshot), pod_answers=answers)
 
     def with_schedule(self, **changes: Any) -> Request:
         """Return the request with other `ScheduleOptions`."""

@@ -36,13 +36,15 @@ class Images(NamedTuple):
 
     def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
         for key in ("initContainers", "containers"):
-            for index, container in enumerate(items(workload.template.spec.get(key))):
-                image = text(mapping(container).get("image"))
-                field = f"{workload.template.spec_path}.{key}[{index}].image"
+            path, written = f"{workload.template.spec_path}.{key}", items(workload.template.spec.get(key))
+            names = [mapping(container).get("name") for container in written]
+            for container in items(workload.pod.spec.get(key)):
+                name, image = mapping(container).get("name"), text(mapping(container).get("image"))
+                field = f"{path}[{names.index(name)}].image" if name in names else path  # Admission adds the others.
                 if not image:
                     continue
                 for message, fix in self._check(image):
-                    yield Violation(f'container "{container.get("name") or ""}": {image} {message}', fix, field)
+                    yield Violation(f'container "{name or ""}": {image} {message}', fix, field)
 
     def _check(self, name: str) -> Iterator[tuple[str, str]]:
         image = parse_image(name)

@@ -31,7 +31,7 @@ class SpreadOver(NamedTuple):
     def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
         if workload.qos is None:  # Validation reports its type errors.
             return
-        template = workload.template
+        template = workload.pod
         labels = {str(key): str(value) for key, value in mapping(template.metadata.get("labels")).items()}
         terms = (term for term in self._terms(template.spec) if term.get("topologyKey") == self.key)
         if (template.replicas or 0) > 1 and not any(_selects(term.get("labelSelector"), labels) for term in terms):

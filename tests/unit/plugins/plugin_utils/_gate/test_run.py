@@ -89,10 +89,10 @@ def test_the_last_line_names_the_server(gate, definition, status):
     assert last.endswith("; server https://api:6443)")
 
 
-def test_an_error_prevents_all_calls(gate):
+def test_an_error_prevents_all_writes(gate):
     returned, calls = gate([CONFIG, POD])
 
-    assert [] == calls
+    assert [True] == calls  # The checks of a pod need its dry run.
     assert (False, False, None) == (returned.passed, bool(returned.changes), returned.result.as_dict()["applied"])
     assert returned.message.endswith("nothing was applied")
 
