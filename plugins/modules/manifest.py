@@ -269,6 +269,7 @@ notes:
   - For a version that is newer than its rules, the gate warns and uses the newest ones.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.
   - A workload that already runs is checked as an update. Its old pods count until the rollout replaces them.
+  - The dry run also sends one pod of each workload, if you may create pods. The checks use the pod that it returns.
   - The dry run tests objects of a new namespace in V(default), and notes other new dependencies as V(not-asked).
   - If the API server does not see a new dependency yet, the module tries up to ten times and notes V(seen-late).
   - If an object is rejected despite the dry run, the module stops after the current stage. See RV(applied).

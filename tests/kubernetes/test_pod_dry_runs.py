@@ -31,6 +31,7 @@ GUARANTEED = {"requests": SMALL, "limits": SMALL}
 DENIED = f'the API server denies its pods: admission webhook "{NAME}" denied the request: no tag latest'
 NOT_ASKED = "the API server was not asked about its pods: "
 KINDS = ("Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicaSet", "ReplicationController")
+PODS = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
 NUMBERS = itertools.count()
 
 
@@ -91,7 +92,10 @@ class Space:
         self.manifest["metadata"]["labels"] = {LABEL: webhook_name}
         must(self.client.create(self.manifest))
         eventually(lambda: self.probe().accepted and webhook.requests_in(self.name))
-        webhook.requests.clear()
+
+    @property
+    def requests(self):
+        return [each for each in self.webhook.requests_in(self.name) if each.get("name") != "probe"]
 
     def behave(self, behavior):
         self.webhook.behaviors[self.name] = behavior
@@ -138,8 +142,7 @@ class Space:
 
     def policy(self, expression):
         """Return a ValidatingAdmissionPolicy for the pods of this namespace, and its binding."""
-        rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
-        spec = {"matchConstraints": {"resourceRules": [rule]}, "validations": [{"expression": expression}]}
+        spec = {"matchConstraints": {"resourceRules": [PODS]}, "validations": [{"expression": expression}]}
         selector = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": self.name}}}
         bound = {"policyName": self.name, "validationActions": ["Deny"], "matchResources": selector}
         kind = "ValidatingAdmissionPolicy"
@@ -365,7 +368,7 @@ def test_the_command_sends_pods_only_in_a_server_side_dry_run(space):
     space.behave(lambda value, request: inject(value, request) or deny_latest(value, request))
     release = app(), app("Job", "job", image="web:latest")
 
-    assert ("accepted", []) == (space.command(*release, flags=["--live"])["status"], space.webhook.requests)
+    assert ("accepted", []) == (space.command(*release, flags=["--live"])["status"], space.requests)
     report = space.command(*release)
 
     assert (["Burstable", "Guaranteed"], [DENIED]) == (classes(report), messages(report, "admission-denied"))
@@ -452,7 +455,7 @@ def test_a_pod_has_its_owner_its_controller_and_an_unused_name(space):
 
     result = space.deploy(*(app(kind, kind.lower(), image="web:2") for kind in KINDS), check=True)
 
-    sent = [each for each in space.webhook.requests_in(space.name) if each["dryRun"]]
+    sent = [each for each in space.requests if each["dryRun"] and each["kind"]["kind"] == "Pod"]
     assert [
         ("ReplicaSet", "replicaset-controller", ""),
         ("StatefulSet", "statefulset-controller", "statefulset-1"),
@@ -596,8 +599,8 @@ def test_what_a_webhook_adds_for_the_program_is_not_returned(space):
     assert secret not in json.dumps(result)
 
 
-def hang(space, kind=""):
-    space.behave(lambda value, _request: kind in ("", value["kind"]) and space.webhook.released.wait(5) and None)
+def hang(space):
+    space.behave(lambda _value, _request: space.webhook.released.wait() and None)
 
 
 def test_a_webhook_that_never_answers_is_asked_twice(spaces):
@@ -607,25 +610,25 @@ def test_a_webhook_that_never_answers_is_asked_twice(spaces):
 
     result = space.deploy(*objects, app(), manifest("Secret", "unmatched"))
 
-    assert 2 == len([each for each in space.webhook.requests if each["namespace"] == space.name])
+    assert 2 == len(space.requests)
     assert ["refused"] * 31 == rules_of(result)
 
 
 def test_a_webhook_for_pods_that_never_answers_is_asked_twice(spaces):
-    space = spaces(timeoutSeconds=1)
-    hang(space, "Pod")
+    space = spaces(timeoutSeconds=1, rules=[PODS])
+    hang(space)
 
     result = space.deploy(*(app(name=f"web{number}") for number in range(5)))
 
-    assert 2 == len(space.webhook.requests_in(space.name))
+    assert 2 == len(space.requests)
     assert ["admission-denied"] * 5 == rules_of(result)
 
 
 def test_a_silent_webhook_that_the_server_ignores_gets_two_pods(spaces):
-    space = spaces(timeoutSeconds=1, failurePolicy="Ignore")
-    hang(space, "Pod")
+    space = spaces(timeoutSeconds=1, failurePolicy="Ignore", rules=[PODS])
+    hang(space)
 
     result = space.deploy(*(app(name=f"web{number}") for number in range(5)), check=True)
 
-    assert (True, 2) == (result["passed"], len(space.webhook.requests_in(space.name)))
+    assert (True, 2) == (result["passed"], len(space.requests))
     assert [True] * 3 == [each.endswith("has timed out twice") for each in messages(result, "not-asked")]

@@ -43,6 +43,7 @@ class Webhook:
             "name": name,
             "admissionReviewVersions": ["v1"],
             "sideEffects": "None",
+            "timeoutSeconds": 30,
             "clientConfig": self.client_config,
             "namespaceSelector": {"matchLabels": {LABEL: name}},
             "rules": [{"apiGroups": ["*"], "apiVersions": ["*"], "operations": ["CREATE"], "resources": resources}],
@@ -51,8 +52,8 @@ class Webhook:
         kind = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "MutatingWebhookConfiguration"}
         return {**kind, "metadata": {"name": name}, "webhooks": [webhook]}
 
-    def requests_in(self, namespace: str, kind: str = "Pod") -> list[Manifest]:
-        return [each for each in self.requests if (each["namespace"], each["kind"]["kind"]) == (namespace, kind)]
+    def requests_in(self, namespace: str) -> list[Manifest]:
+        return [each for each in self.requests if each["namespace"] == namespace]
 
     def review(self, request: Manifest) -> Manifest:
         self.requests.append(request)

@@ -31,6 +31,7 @@ _HELP_PAGES = {
     **dict.fromkeys(INPUT_RULES, "gitops.md"),
     "blocks-running-workloads": "gate_coverage.md#admission",
     "pods-not-checked": "gate_coverage.md#pods-of-other-operators",
+    "pod-changed": "gate_coverage.md#admission",
     "rollout-hangs": "gate_in_ansible.md",
     TRAP: "lint_rules.md#trap",
     **dict.fromkeys(SCHEDULING_RULES, "gate_coverage.md#scheduling"),

@@ -49,7 +49,7 @@ class PodEvaluator:
             is_last = not workload.owner.name or context.by_identity[workload.owner.identity] is workload.owner
             if not is_last or workload.kind == "PodTemplate":
                 continue
-            if quota.applies_to(spec := context.admitted_spec(workload), context.gates):
+            if quota.applies_to(spec := context.created_spec(workload), context.gates):
                 amounts = pod_usage(spec, context.gates)
                 per_pod = {name: amount for name, amount in amounts if amount and name in quota.hard}
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
