@@ -451,6 +451,7 @@ def test_a_webhook_that_corrects_a_pod_ends_the_error_of_a_policy(space):
 def test_a_pod_has_its_owner_its_controller_and_an_unused_name(space):
     assert space.deploy(app("StatefulSet", "statefulset"))["passed"]
     space.pods()
+    space.webhook.requests.clear()
     space.behave(inject)
 
     result = space.deploy(*(app(kind, kind.lower(), image="web:2") for kind in KINDS), check=True)
@@ -502,14 +503,19 @@ def test_a_full_quota_leaves_the_decision_to_the_simulation(space):
     assert space.deploy(app(strategy={"type": "Recreate"}))["passed"]
     scheduled(space.client, space.pods())
     amounts = {"pods": "1"}
-    quota = must(space.client.create(space.own(manifest("ResourceQuota", "one", spec={"hard": amounts}))))
-    must(space.client.replace({**quota, "status": {"hard": amounts, "used": amounts}}, "status"))
+    quota = space.own(manifest("ResourceQuota", "one", spec={"hard": amounts}))
+    full = {
+        **must(space.client.request("POST", collection_path(quota), quota)),
+        "status": {"hard": amounts, "used": amounts},
+    }
+    must(space.client.request("PUT", f"{collection_path(quota)}/one/status", full))
+    eventually(lambda: "exceeded quota" in space.probe().message)
 
     result = space.deploy(app(image="web:2", strategy={"type": "Recreate"}))
 
     assert result["passed"]
-    full = "the ResourceQuota one admits no extra pod, although a rollout may free its share"
-    assert [f"{NOT_ASKED}{full}"] == messages(result, "not-asked")
+    reason = "the ResourceQuota one admits no extra pod, although a rollout may free its share"
+    assert [f"{NOT_ASKED}{reason}"] == messages(result, "not-asked")
 
 
 def limit_range(cpu):

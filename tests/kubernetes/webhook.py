@@ -62,6 +62,8 @@ class Webhook:
         if behavior and (denial := behavior(value, request)):
             return {"uid": request["uid"], "allowed": False, "status": {"message": denial}}
         changed = [name for name in value if value[name] != request["object"].get(name)]
+        if not changed:  # A validating webhook may not return a patch.
+            return {"uid": request["uid"], "allowed": True}
         patch = json.dumps([{"op": "add", "path": f"/{name}", "value": value[name]} for name in changed])
         encoded = base64.b64encode(patch.encode()).decode()
         return {"uid": request["uid"], "allowed": True, "patchType": "JSONPatch", "patch": encoded}
