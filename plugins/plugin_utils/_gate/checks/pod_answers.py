@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
+from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.qos import QosResult
 
@@ -27,7 +27,7 @@ _EXPLAINING_RULES = {
 def with_pod_answers(result: GateResult) -> GateResult:
     """Add the notes about the dry runs of pods, and drop each denial that another finding explains."""
     denials = {each.subject: each.answer.denial for each in result.workloads if each.answer and each.answer.denial}
-    explained = set()
+    explained: set[tuple[Subject, str]] = set()
     for finding in result.findings:
         pattern, denial = _EXPLAINING_RULES.get(finding.rule), denials.get(finding.object, "")
         if pattern and re.search(pattern, denial) and "denied " not in denial:

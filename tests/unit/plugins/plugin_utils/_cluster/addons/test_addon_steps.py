@@ -75,6 +75,9 @@ class SimulatedCluster:
             apply=lambda: self._change("apply", objects),
         )
 
+    def with_admitted_pods(self, request, _plan):
+        return request
+
     def write(self, objects, check_mode=False):
         if check_mode:
             return [outcome(objects[0], self.denials.pop(0) if self.denials[1:] else self.denials[0])]
