@@ -348,7 +348,7 @@ def test_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
         assert (name in ("add_node", "site")) == ("__probed" in first[1])
         # One measures the endpoint itself, one ends the cluster, and one writes only the files of volumes.
         if name in ("reset", "volume_restore"):
-            assert "play" == others.pop()[0]  # It only shows the result.
+            assert ("play" if name == "reset" else "volumes_left") == others.pop()[0]  # It only shows the result.
         last, arguments = others.pop()
         assert ("end" if name in ("failover_test", "reset", "volume_restore") else "verify") == last
         has_baseline = name != "restore" and "plays/baseline.yml" in dict(imports(PLAYBOOKS / f"{name}.yml"))
