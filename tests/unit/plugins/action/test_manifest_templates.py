@@ -123,7 +123,7 @@ def test_all_templates_that_do_not_render_are_named(gate):
 
 
 def test_a_report_never_replaces_a_template(gate):
-    result = gate({"a.txt": VALID}, template="a.txt", report=["a.txt"])
+    result = gate({"a.txt": "{# no object today #}"}, definition=VALID, template="a.txt", report=["a.txt"])
 
     assert ["report[0]"] == [problem["place"] for problem in result["problems"]]
 
