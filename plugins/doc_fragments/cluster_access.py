@@ -22,7 +22,9 @@ options:
     description: Context in the kubeconfig. Defaults to E(K8S_AUTH_CONTEXT).
     type: str
   host:
-    description: URL of the API server. As in kubectl, V(http://) gets no login. Defaults to E(K8S_AUTH_HOST).
+    description:
+      - URL of the API server. Defaults to E(K8S_AUTH_HOST).
+      - As in kubectl, a URL with V(http://) gets no token or password.
     type: str
   api_key:
     description: Bearer token. Defaults to E(K8S_AUTH_API_KEY).

@@ -24,7 +24,7 @@ options:
   snapshot_complete:
     description:
       - Whether O(snapshot) and O(cluster_objects) contain every object of the cluster.
-      - If V(false), a kind without any object counts as missing, and results that depend on it are V(unknown).
+      - If V(false), and they contain no object of a kind, each result that depends on that kind is V(unknown).
     type: bool
     default: false
   live:
@@ -32,14 +32,14 @@ options:
       - Whether to list the objects of a live cluster. Nothing is written.
       - Defaults to V(true) if a connection option such as O(kubeconfig) is set, but neither O(snapshot) nor
         O(cluster_objects). Without connection options, V(true) uses the environment.
-      - Nodes and pods must be readable. Any other forbidden kind counts as missing, so results that depend on it are
-        V(unknown). If a check of M(quorum.kube.manifest) needs it, the status of that module is V(incomplete).
+      - You must be allowed to list nodes and pods. If you may not list another kind, each result that depends on that
+        kind is V(unknown). If a check of M(quorum.kube.manifest) needs the kind, that module's status is V(incomplete).
     type: bool
   scheduler_config:
     description:
       - A KubeSchedulerConfiguration, as a mapping or a path. Supports profiles, disabled plugins, weights, added
         affinity, default constraints, scoring strategies and ignored resources.
       - The default is the C(kube_scheduler_config) that the playbooks have installed in the cluster.
-      - Without either, a pod with a scheduler other than V(default-scheduler) is V(unknown).
+      - Without a configuration, the result is V(unknown) for a pod with a scheduler other than V(default-scheduler).
     type: raw
 """

@@ -17,10 +17,11 @@ options:
     description: Labels to validate without an object.
     type: dict
 notes:
-  - Invalid objects do not fail the task. Unreadable documents do, after all others have been checked.
-  - As in the API server, a value of the wrong type ends the validation of its object. The message differs.
+  - An invalid object does not fail the task. An unreadable document fails it, after all other documents are checked.
+  - As in the API server, a value of the wrong type ends the validation of its object. The message for such a value
+    differs from the API server's message.
   - Admission control, such as quotas, limit ranges and webhooks, can still reject a valid object.
-  - The module does not check whether the time zone of a CronJob exists.
+  - The module checks the time zone of a CronJob against its own copy of the IANA time zone names.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

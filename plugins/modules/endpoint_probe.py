@@ -10,18 +10,25 @@ module: endpoint_probe
 short_description: Test the connections to an API endpoint and detect hairpin failures
 description:
   - Opens new TLS connections from the host to the endpoint, and counts the failures by kind.
-  - In a hairpin failure, the load balancer sends a backend's connections back to it, where they time out.
-    To distinguish that from a dead API server, the module also connects to each of O(backends) directly.
+  - In a hairpin failure, the load balancer sends a connection back to the host that opened it, and the connection
+    times out. To distinguish that from an API server that is down, the module also connects to each of O(backends)
+    directly.
   - Failed connections never fail the task. Check RV(state) or RV(failed_count).
 options:
-  host: {type: str, required: true, description: Name or address of the endpoint. A name's addresses are used in turn.}
+  host:
+    description: Name or address of the endpoint. If the name has several addresses, the module uses them in turn.
+    type: str
+    required: true
   port: {type: int, default: 6443, description: Port of the endpoint.}
   server_name: {type: str, description: Name or address that the certificate must contain. Defaults to O(host).}
   names: {type: list, elements: str, default: [], description: More names and addresses to look up in RV(certificate).}
-  attempts: {type: int, default: 12, description: Number of connections. 12 reach all of 3 backends in 97% of runs.}
+  attempts:
+    description: Number of connections. With 3 backends, 12 connections reach every backend in 97% of runs.
+    type: int
+    default: 12
   parallel: {type: int, default: 6, description: Number of concurrent connections.}
   timeout: {type: float, default: 3.0, description: Seconds from the first packet to the status line of the response.}
-  wait: {type: float, default: 0.0, description: Seconds to repeat the test until no connection fails.}
+  wait: {type: float, default: 0.0, description: Maximum seconds to repeat the test while a connection fails.}
   path: {type: str, default: /readyz, description: Path of the GET request.}
   status: {type: list, elements: int, default: [200], description: HTTP status codes that count as success.}
   ca_cert: {type: path, description: "CA certificate on the host. If it does not exist, the server is not verified."}

@@ -10,7 +10,8 @@ module: eviction_info
 short_description: Predict the order in which the kubelet evicts pods
 description:
   - Ranks the pods of a node as the kubelet does under node pressure, and explains each rank.
-  - Pods that exceed their requests come first, then lower priorities, then larger excesses. The QoS class is ignored.
+  - Pods that use more than they request are evicted first. Then a lower priority comes first. At equal priority, the
+    pod that is furthest above its request comes first. The QoS class does not affect the order.
 options:
   pods:
     description: The pods of the node and their usage.
@@ -26,7 +27,7 @@ options:
         description:
           - The quantities C(memory), C(rootfs), C(logs) and C(volumes), and the counts C(rootfsInodes), C(logsInodes),
             C(volumesInodes) and C(processes). Pods without usage are evicted first.
-          - C(volumes) is a total, or a mapping by volume name in which only local volumes count.
+          - C(volumes) is a total, or a mapping of volume names to quantities. In a mapping, only local volumes count.
         type: dict
   stats_summary:
     description: The kubelet's C(/stats/summary), with the usage of the pods in O(src) and O(definition).
@@ -56,10 +57,10 @@ options:
   hugepages:
     description:
       - Memory reserved as huge pages, which Kubernetes 1.37 and later subtract from V(memory.available).
-      - Set it only for observations of an older kubelet. A newer one has already subtracted it.
+      - Set it only if the observed values come from an older kubelet. A newer kubelet has already subtracted it.
     type: str
   conditions:
-    description: Node conditions for RV(admission), out of V(MemoryPressure), V(DiskPressure) and V(PIDPressure).
+    description: Node conditions for RV(admission). Each is V(MemoryPressure), V(DiskPressure) or V(PIDPressure).
     type: list
     elements: str
     default: []

@@ -20,11 +20,11 @@ options:
   state:
     description:
       - V(gated) only checks the manifests.
-      - V(present) checks them against the live cluster, or against O(snapshot), and applies them. A field that you
-        have deleted from a manifest is removed from the object, once this module has applied that field. It refuses
-        a hook that Helm runs only for a deletion or a rollback.
-      - V(absent) deletes the objects in reverse order. The manifests only have to be readable. It refuses a Namespace
-        or CRD that would take claims with it which they do not name.
+      - V(present) checks the manifests against the live cluster, or against O(snapshot), and applies them. If this
+        module has applied a field, and you delete that field from the manifest, the field is removed from the object.
+        The task fails if a manifest is a Helm hook that runs only for a deletion or a rollback.
+      - V(absent) deletes the objects in reverse order. The manifests only have to be readable. The task fails if
+        deleting a Namespace or CRD would also delete a PersistentVolumeClaim that is not in the manifests.
     type: str
     choices: [absent, gated, present]
     required: true
@@ -57,8 +57,8 @@ options:
     default: []
   return_values:
     description:
-      - Which of the large values to return. All other values are always returned, and reports have all of them.
-      - With thousands of objects, Ansible needs seconds to copy them, so list only those that you use.
+      - Which of the large return values to return. All other values are always returned. Reports contain all values.
+      - With thousands of objects, Ansible needs seconds to copy these values, so list only the values that you use.
       - Ansible prints all values of a failed task. So if you do not set this option, a failed task returns only
         V(findings) of the large values.
     type: list
@@ -68,8 +68,8 @@ options:
   kustomize:
     description:
       - Whether a kustomization may read bases outside O(src), anywhere in its checkout.
-      - Required to apply or delete a kustomization. C(kustomize) or C(kubectl) then runs unconfined, and downloads
-        remote bases with your credentials.
+      - Required to apply or delete a kustomization. C(kustomize) or C(kubectl) then runs without a sandbox, and
+        downloads remote bases with your credentials.
     type: bool
     default: false
   fetch:
@@ -77,14 +77,14 @@ options:
       - Whether to download the remote charts, bases and Git sources that O(chart_cache) lacks, with C(helm) and C(git).
         Requires O(state=gated).
       - The downloads use the proxy variables and the logins of the controller's environment. The programs that render
-        get neither.
+        the manifests get neither these variables nor these logins.
     type: bool
     default: false
   allowed_hosts:
     description:
       - The only hosts from which to download, also after a redirect, such as V(ghcr.io), V(*.example.com) or
         V(example.com:5000).
-      - By default, all hosts are allowed. Set it for the files of a stranger.
+      - By default, all hosts are allowed. Set this option if you check files that you do not trust.
     type: list
     elements: str
     default: []
@@ -111,13 +111,14 @@ options:
   dry_run:
     description:
       - With V(server) and O(state=gated), also send the objects to the live cluster in a server-side dry run.
-      - The other states always start with one.
+      - The other states always start with a server-side dry run.
     type: str
     choices: [none, server]
     default: none
   server_side:
     description:
-      - Whether to check for C(kubectl apply --server-side), which has conflicts but no limit of 256 KiB.
+      - Whether you deploy with C(kubectl apply --server-side). The gate then checks for conflicts between field
+        managers, and does not check the size limit of 256 KiB.
       - Requires O(state=gated). O(state=present) always applies server-side.
     type: bool
     default: false
@@ -138,12 +139,15 @@ options:
     elements: str
     default: []
   release_name:
-    description: Name under which O(chart) is installed. Without it, an error that a shorter name avoids is a note.
+    description:
+      - Name under which O(chart) is installed.
+      - Without this option, the gate guesses the name. If a shorter name would avoid an error, that error is only a
+        note.
     type: str
   config:
     description:
       - File to use instead of the repository's C(.kubectl-gate.yaml), such as the one of the target branch.
-      - Its paths start at the root of the checkout. Requires O(state=gated).
+      - The paths in that file are relative to the root of the checkout. Requires O(state=gated).
     type: path
   create_namespace:
     description: Whether O(namespace) is created first if neither the cluster nor the manifests have it.
@@ -191,7 +195,8 @@ options:
     default: false
   survive:
     description:
-      - Number of O(survive_key) domains whose loss is simulated. Pods that no longer fit are warnings.
+      - Number of failure domains that fail at once in a simulation. A failure domain is one node, unless you set
+        O(survive_key). If pods then no longer fit, the gate warns.
       - Without manifests, the module returns the RV(capacity) of the cluster.
     type: int
   survive_key:
@@ -200,7 +205,7 @@ options:
     default: kubernetes.io/hostname
   drain:
     description:
-      - Nodes whose drains are rehearsed in this order, on the cluster as it is. The manifests are then optional.
+      - Nodes to drain in a simulation, in this order. The simulation ignores the manifests, so they are optional.
       - A drain that hangs or loses a pod is an error. Requires O(state=gated), and a cluster or snapshot with pods.
     type: list
     elements: str
@@ -210,7 +215,7 @@ options:
     type: int
     default: 1
   drain_remove:
-    description: Whether the nodes of O(drain) are removed. Otherwise, each batch returns before the next one.
+    description: Whether the nodes of O(drain) are removed. Otherwise, each batch is uncordoned before the next.
     type: bool
     default: false
   rollout:
@@ -242,7 +247,7 @@ options:
         type: str
         choices: [Background, Foreground, Orphan]
   server_side_apply:
-    description: Settings of the server-side apply. With O(state=gated), the gate checks for an apply with them.
+    description: Settings of the server-side apply. With O(state=gated), the gate assumes that you apply with them.
     type: dict
     suboptions:
       field_manager:
@@ -252,28 +257,33 @@ options:
         type: str
       force_conflicts:
         description:
-          - Whether to take a field from another manager, which reverts a change by hand. Otherwise that is an error.
+          - Whether to overwrite a field that another field manager owns. That reverts a change by hand. If V(false),
+            such a conflict is an error.
           - The default is V(true), or V(false) with O(server_side).
         type: bool
 notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
-  - The task's C(environment) can select the cluster, with E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG). C(become) and the
-    C(module_defaults) of kubernetes.core cannot, so with these the task must name its cluster.
+  - The task's C(environment) can select the cluster, with E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG). If the play has
+    C(become), or C(module_defaults) that name a cluster for kubernetes.core, the task must name its cluster.
   - With O(state=gated), a cluster in the task's C(environment) counts like O(kubeconfig). The variables of your shell
     never make a check connect. O(live=false) checks without any cluster.
   - As in M(ansible.builtin.copy), a relative input comes from the role's C(files), or from the playbook's directory.
-    O(report) and O(chart_cache) start at the playbook's directory.
+    O(report) and O(chart_cache) are relative to the playbook's directory.
   - To apply, you need the verbs C(get), C(list), C(patch) and C(create) on the objects.
-  - The dry run sends all objects. The task reports a change if a stored object differs afterward, also in its order.
+  - The dry run sends all objects. The task reports a change if a stored object differs afterward, even if only the
+    order of a list differs.
   - O(kubernetes_version) defaults to the version of the cluster or snapshot.
-  - For a version that is newer than its rules, the gate warns and uses the newest ones.
+  - If the Kubernetes version is newer than the gate knows, the gate warns, and uses the rules of the newest version.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.
   - A workload that already runs is checked as an update. Its old pods count until the rollout replaces them.
   - The dry run also sends one pod of each workload, if you may create pods. The checks use the pod that it returns.
-  - The dry run tests objects of a new namespace in V(default), and notes other new dependencies as V(not-asked).
-  - If the API server does not see a new dependency yet, the module tries up to ten times and notes V(seen-late).
+  - If an object's namespace does not exist yet, the dry run tests the object in the namespace V(default). If the
+    object needs another new object, such as a CRD, the dry run cannot test it, and you get the note V(not-asked).
+  - If the API server does not see such a new object yet, the module tries up to ten times. You then get the note
+    V(seen-late).
   - If an object is rejected despite the dry run, the module stops after the current stage. See RV(applied).
-  - Each item of a C(loop) is checked alone. A task that only checks warns about that, if it has a cluster or a report.
+  - Each item of a C(loop) is checked alone. With O(state=gated), the task warns about that if it has a cluster or
+    writes a report.
   - The data of Secrets is never shown.
 extends_documentation_fragment:
   - quorum.kube.attributes

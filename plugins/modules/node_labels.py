@@ -9,10 +9,10 @@ DOCUMENTATION = r"""
 module: node_labels
 short_description: Manage the labels, annotations and taints of nodes
 description:
-  - Sets the declared labels, annotations and taints, and removes those that it set earlier and that are no longer
-    declared.
-  - Records the keys that each O(owner) manages in an annotation of the node. Any other key stays unchanged. If you
-    declare such a key, even with its current value, the module reports a conflict.
+  - Sets the labels, annotations and taints that you declare. If you no longer declare a key that the module has set,
+    the module removes that key.
+  - Records the keys that each O(owner) manages in an annotation of the node. The module leaves all other keys
+    unchanged. If you declare one of those other keys, even with its current value, the module reports a conflict.
   - Validates all declarations by the rules of kube-apiserver before it changes anything.
 options:
   name:
@@ -40,7 +40,7 @@ options:
   nodes:
     description:
       - Several nodes, instead of O(name). An empty list selects no node, even with O(state=absent).
-      - A node that the list lacks keeps its keys. To remove them, list only its name.
+      - A node that is not in the list keeps its keys. To remove a node's managed keys, list only its name.
     type: list
     elements: dict
     suboptions:
@@ -66,37 +66,43 @@ options:
         type: list
         elements: raw
   address:
-    description: IP address of the node. It distinguishes a wrong O(name) from a node that has not joined.
+    description: IP address of the node. With it, the module can distinguish a wrong O(name) from a node that has not
+      joined yet.
     type: str
   owner:
     description:
       - Name of the ownership record, such as V(database). Owners never change each other's keys.
-      - A task declares all keys of its owner on a node, and removes the others. So give each task its own owner.
+      - A task must declare all keys of its owner on a node, because the module removes that owner's other keys. So
+        give each task its own owner.
       - The playbooks and the role use V(inventory).
     type: str
     required: true
   state:
     description:
-      - V(absent) reverts all changes of O(owner) on the named nodes, or on all nodes if you name none. It refuses
-        O(labels), O(annotations), O(taints) and O(absent_taints), and does not read them in O(nodes).
+      - V(absent) reverts all changes of O(owner) on the named nodes, or on all nodes if you name none.
+      - With V(absent), the options O(labels), O(annotations), O(taints) and O(absent_taints) are errors. Inside
+        O(nodes), they are ignored.
       - To remove one key, leave it out of a task with V(present).
     type: str
     choices: [present, absent]
     default: present
   conflicts:
     description:
-      - What to do with a declared key that exists but is unmanaged. V(keep) leaves it and warns. V(take) adopts it,
-        unless another owner manages it. V(fail) fails before the first change.
-      - V(fail_if_different) acts like V(fail) if the key's value is not the declared one, and else like V(keep).
+      - What to do if you declare a key that the node already has, and that O(owner) does not manage.
+      - V(keep) leaves the key unchanged, and warns. V(take) manages the key from now on, unless another owner manages
+        it. V(fail) fails before the first change.
+      - V(fail_if_different) acts like V(fail) if the key has another value than you declare. Otherwise, it acts like
+        V(keep).
     type: str
     choices: [fail_if_different, keep, take, fail]
     default: fail_if_different
   disruptions:
     description:
-      - What to do if a new taint, or a label that is removed or changed, would evict a running pod or leave it no
-        node to start on again. V(fail) fails before the first change, also in check mode.
-      - A pod that would start again without its data in a C(hostPath) gets a warning.
-      - For such a change, V(warn) and V(fail) list the pods, workloads, storage and other objects of the cluster.
+      - What to do if a change would evict a running pod, or would leave no node on which the pod can start again.
+        Such a change is a new taint, or a label that is removed or changed.
+      - V(fail) fails before the first change, also in check mode.
+      - If a pod would start on another node, without its data in a C(hostPath), the module warns.
+      - To check such a change, V(warn) and V(fail) read the pods, workloads, storage and other objects of the cluster.
     type: str
     choices: [ignore, warn, fail]
     default: ignore

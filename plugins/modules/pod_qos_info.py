@@ -9,7 +9,8 @@ DOCUMENTATION = r"""
 module: pod_qos_info
 short_description: Get the QoS class of pods and the changes that make them Guaranteed
 description:
-  - Returns the QoS class of each pod and pod template, its reason, and the resulting cgroup settings and OOM scores.
+  - Returns the QoS class of each pod and pod template, and why it has that class.
+  - Also returns the resulting cgroup settings and OOM scores.
   - All values include the defaults of kube-apiserver. The module needs no cluster.
 options:
   node_memory:

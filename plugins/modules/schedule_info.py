@@ -15,7 +15,7 @@ description:
 options:
   mode:
     description:
-      - V(each) checks each pod as if it were the only new one, and equal replicas only once.
+      - V(each) checks each pod as if it were the only new pod. It checks identical replicas only once.
       - V(sequence) places each replica on its best node before it checks the next one.
     type: str
     choices: [each, sequence]
@@ -25,8 +25,11 @@ options:
     type: bool
     default: false
   survive:
-    description: Number of values of O(survive_key) to lose at once, after the pods of the manifests are placed.
-      RV(survival) covers these pods, and those of the snapshot that have a controller.
+    description:
+      - Number of failure domains that fail at once in a simulation. A failure domain is one node, unless you set
+        O(survive_key).
+      - The module first places the pods of the manifests. RV(survival) covers these pods, and the snapshot's pods that
+        have a controller.
     type: int
   survive_key:
     description: Node label that defines the failure domains, such as V(topology.kubernetes.io/zone).
@@ -40,14 +43,18 @@ notes:
   - A pod replaces the pod of the snapshot that has the same namespace and name.
   - A workload that already runs is checked as an update, as in M(quorum.kube.manifest). Its pods count only once.
   - A pod with C(spec.nodeName) gets the kubelet's checks of resources, ports, node affinity and C(NoExecute) taints.
-  - Claims, volumes and classes in the manifests count as applied together with the pods.
-  - Webhooks, extenders and out-of-tree plugins are ignored. Quotas count for the pods that a rollout or a loss
-    replaces.
-  - Resource claims are matched with the devices of the ResourceSlices. The result is V(unknown) without these, and for
-    constraints, shared devices, and selectors that do more than compare a value with a literal.
-  - Among equally good nodes, also for preemption, kube-scheduler picks a random one and this module the first.
-  - If nodes times pods exceeds 20,000, only some results list their nodes. These are the pods that do not fit, and the
-    first replica of as many workloads as that size allows. See RV(results[].nodes_listed).
+  - The module assumes that the PersistentVolumeClaims, PersistentVolumes and classes (such as StorageClasses) in the
+    manifests are applied together with the pods.
+  - Webhooks, extenders and out-of-tree plugins are ignored. Quotas apply to the pods that are replaced in a rollout,
+    or after a node failure.
+  - ResourceClaims are matched with the devices of the ResourceSlices. Without ResourceSlices, the result is
+    V(unknown). It is also V(unknown) for constraints, for shared devices, and for selectors that do more than compare
+    a value with a literal.
+  - If several nodes are equally good, kube-scheduler picks a random node, and this module picks the first. The same
+    applies to preemption.
+  - If the number of nodes times the number of pods exceeds 20,000, only some results list their nodes. A pod that
+    does not fit always lists them. The first replica of each workload lists them until that limit is reached. See
+    RV(results[].nodes_listed).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

@@ -11,16 +11,18 @@ short_description: Save the objects of a cluster for offline checks
 description:
   - Writes the objects that the gate reads to one file, for O(quorum.kube.manifest#module:snapshot) and the info
     modules.
-  - Never reads Secrets, and no ConfigMap except the status of Cluster Autoscaler, of which it saves the node groups.
-  - Omits the commands, environments, probes and messages of pods, and all
-    annotations except those of Kubernetes. Of those that the gate reads on an Ingress, it saves the keys.
+  - Never reads Secrets. The only ConfigMap that it reads is the status of Cluster Autoscaler, from which it saves the
+    node groups.
+  - Omits the commands, environment variables, probes and messages of pods.
+  - Omits all annotations, except the Kubernetes annotations. If the gate needs another annotation of an Ingress, the
+    module saves its key without its value.
 options:
   path:
     description: Path of the snapshot. Its directory must exist.
     type: path
     required: true
 notes:
-  - You need the verb C(list) on nodes and pods. The module skips any other forbidden kind with a warning.
+  - You need the verb C(list) on nodes and pods. If you may not list another kind, the module skips it, and warns.
   - The file has one JSON document for each page of a list. The last document names the kinds that are complete.
 extends_documentation_fragment:
   - quorum.kube.attributes
