@@ -115,6 +115,7 @@ class Capacity(NamedTuple):
     counted: str = ""  # which pods a snapshot of another tool has
     devices: Sequence[str] = ()  # the extended resources that pods request
     kinds: Sequence[Usage] = ()  # the sums for each kind of node that responds
+    refusal: str = ""  # a node that is removable alone but not with the `removable` ones, and why
 
     @property
     def unit(self) -> str:

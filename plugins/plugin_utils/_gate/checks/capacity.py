@@ -79,10 +79,11 @@ def with_capacity(result: GateResult, request: Request) -> GateResult:
     for name, objection in objections.items():
         answer = YES if objection is None else NO if objection.is_certain else UNKNOWN
         nodes[name] = nodes[name]._replace(can_go=answer, reason=objection.reason if objection else "")
-    removable = _together(removals, [name for name in emptiest if nodes[name].can_go == YES], options)
+    removable, refusal = _together(removals, [name for name in emptiest if nodes[name].can_go == YES], options)
     command = _command(options, [*removed, *removable]) if removable else ""
     counted = "" if options.cluster.live else _counted(snapshot)
     capacity = capacity._replace(nodes=list(nodes.values()), removable=removable, command=command, counted=counted)
+    capacity = capacity._replace(refusal=refusal)
     return result._replace(capacity=capacity).with_findings(unknown_loss_findings(losses))
 
 
@@ -166,23 +167,27 @@ def _objections(removals: Removals, names: Sequence[str], options: GateOptions) 
     return found
 
 
-def _together(removals: Removals, names: Sequence[str], options: GateOptions) -> list[str]:
-    """Return nodes that can be removed together, from those that each can. Another set may be larger.
+def _together(removals: Removals, names: Sequence[str], options: GateOptions) -> tuple[list[str], str]:
+    """Return nodes that can be removed together, from those that each can, and the first that cannot join them.
 
-    Each try drains all chosen nodes again, so it adds twice as many after a success.
+    Another set may be larger. Each try drains all chosen nodes again, so it adds twice as many after a success.
     """
     removals.limit = removals.effort + TOGETHER_EFFORT
     chosen, rest, step = list(names[:1]), names[1:], 1
+    refusal = ""
     while rest and removals.effort < removals.limit:
         tried = rest[:step]
         options.schedule.progress(f"checking the removal of {len(chosen) + len(tried)} nodes together")
-        if removals.objection([*chosen, *tried]) is None:
-            chosen, rest, step = [*chosen, *tried], rest[step:], 2 * step
+        objection = removals.objection([*chosen, *tried])
+        if objection is None:
+            chosen, rest, step, refusal = [*chosen, *tried], rest[step:], 2 * step, ""
         elif len(tried) > 1:
             step = 1
         else:
             rest = rest[1:]
-    return chosen
+            if objection.is_certain and not refusal:
+                refusal = f"{tried[0]}: {objection.reason.removeprefix(TIGHT)}"
+    return chosen, refusal
 
 
 def _command(options: GateOptions, nodes: Sequence[str]) -> str:

@@ -168,7 +168,8 @@ def summary(capacity: Capacity, names_all: bool = False) -> Iterator[str]:
     count, too = len(capacity.removable), ", too" if capacity.removed else ""
     if count:
         together = " together" if count > 1 else ""
-        yield f"{listed(capacity.removable, MAX_NAMED)} can be removed{together}{too}. To check that:"
+        but = f", but not also {capacity.refusal}" if capacity.refusal else ""
+        yield f"{listed(capacity.removable, MAX_NAMED)} can be removed{together}{too}{but}. To check that:"
     else:
         is_certain = all(node.can_go == NO for node in capacity.nodes)
         yield f"No {'other ' if too else ''}node {'can be removed' if is_certain else 'is known to be removable'}."

@@ -26,6 +26,7 @@ from .idle import IdleWorkloads
 
 TIGHT = "tight: "
 BOUNDS_PER_POD = 20  # So many bounds take as long as the simulation of one pod.
+READS_PER_POD = 100  # Each check reads all pods, and so many reads take as long, too.
 _DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reason
     (Outcome.UNREACHABLE, None): "it does not respond, so its drain hangs",
     (Outcome.MOVED, Reason.DATA_STAYS): "{pods} would start without the data in a hostPath",
@@ -101,6 +102,7 @@ class Removals:
 
     def objection(self, names: Sequence[str]) -> Optional[Objection]:
         """Return why these nodes cannot go together. The simulations are those of `--drain` with `--drain-remove`."""
+        self._moved += len(self._cluster.pods.by_name) // READS_PER_POD
         objection = self.plain_objection(names) or self._drain_objection(names)
         if objection is None:
             with settled(self._scheduler, self._owners, self._cluster.with_names(self._removed)):

@@ -53,6 +53,7 @@ def test_the_nodes_that_are_offered_together_leave_the_maximum():
     table = check([*nodes("abcde"), *WEB, autoscaler("web", 14)], survive=1).capacity
 
     assert (["yes"] * 5, ["a"]) == ([each.can_go for each in table.nodes], table.removable)
+    assert "d: the autoscaler default/web-load could reach only 12 of its 14 replicas" == table.refusal
 
 
 def test_the_check_of_a_removal_names_the_autoscaler():

@@ -85,7 +85,7 @@ m     0%   0%      the control plane stops  no: the control plane
 
 The cluster depends on 2 of its 5 nodes: if a fails, default/db would stay down. Pods request 27% of its CPU and 8% of
 its memory.
-c can be removed. To check that:
+c can be removed, but not also d: default/web-1 would then depend on b. To check that:
   kubectl gate --snapshot cluster.json --survive 1 --drain c --drain-remove
 
 gate: accepted (1 warning)
@@ -362,7 +362,7 @@ def random_cluster(rng):
 @pytest.mark.parametrize("seed", range(12))
 def test_skipping_the_losses_with_headroom_changes_no_answer(gate, monkeypatch, seed):
     def four_together(removals, names, _options):
-        return [] if removals.objection(names[:4]) else names[:4]
+        return [] if removals.objection(names[:4]) else names[:4], ""
 
     monkeypatch.setattr(checks, "_together", four_together)
     monkeypatch.setattr(checks, "USUAL_EFFORT", 0)
