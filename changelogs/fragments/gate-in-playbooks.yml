@@ -24,6 +24,8 @@ minor_changes:
     manifest - a check in a loop gets one warning if it has a cluster or a report, because each item is checked alone.
 security_fixes:
   - >-
+    manifest - with ansible-core 2.22, the findings in report files no longer show the values of vaults.
+  - >-
     node_labels, schedule_info, snapshot - `invocation` no longer has the options for cluster access. With `-vvv`, it
     showed the `env` and `args` of an inline kubeconfig's `exec`, and the password of `proxy`.
   - >-

@@ -24,7 +24,7 @@ from ..plugin_utils._gate.reports import text
 from ..plugin_utils._gate.request.k8s_options import k8s_problems
 from ..plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils._gate.run import Detail, GateRun, run_gate
-from ..plugin_utils._run.output import escapes_message, show, warn
+from ..plugin_utils._run.output import escapes_message, mask_secrets, show, warn
 from ..plugin_utils._run.task_access import ambiguous_cluster, task_cluster, task_environment, task_means_a_cluster
 from ..plugin_utils._run.task_paths import TaskPaths
 from ..plugin_utils._run.task_templates import render_templates
@@ -136,6 +136,7 @@ class ActionModule(ActionBase):
             options = options._replace(
                 manifests=options.manifests._replace(templates=templates),
                 infers_namespace="namespace" not in self._task.args,
+                mask=mask_secrets,
             )
             if not options.cluster.live and options.state == GATED:
                 return run_gate(options, problems=problems, detail=detail)

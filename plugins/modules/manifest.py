@@ -38,6 +38,7 @@ options:
         C(block_end_string), C(comment_start_string), C(comment_end_string), C(trim_blocks), C(lstrip_blocks) and
         C(newline_sequence).
       - A finding names its template, and the number of its line in the rendered text. No report quotes that line.
+      - An error about an invalid value quotes the value only if the template's file has it, or if it is very short.
     type: raw
     version_added: 0.11.0
   policy:

@@ -9,6 +9,7 @@ Each unreadable document becomes an entry of `unreadable`, and the others are st
 from __future__ import annotations
 
 import glob
+import json
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -17,6 +18,7 @@ from typing import Any, BinaryIO, NamedTuple, Optional
 
 from .._base.errors import InputError, Problem
 from .._kube.api.documents import DEFINITION, STDIN, Document, Documents, HelmSource
+from .._kube.api.edits import value_at
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
 from .._kube.api.workloads import flatten_list
@@ -68,7 +70,8 @@ def load(
     the caller must report its `duplicate_keys`.
     """
     result = Documents([], [], {})
-    inline = [(source_name(definition), definition), *templates]
+    inline = [(source_name(definition), _parse_definition(definition, processes))]
+    inline += ((template.file, _parse_template(template.content)) for template in templates)
     for document in _documents(select(_files(src)), inline, result.unreadable, processes, keeps_duplicates):
         if include is None or include(document.value):
             result.documents.append(document)
@@ -88,13 +91,12 @@ def load_interned(src: Iterable[str]) -> Documents:
 
 def _documents(
     files: list[str],
-    inline: Iterable[tuple[str, Any]],
+    inline: Iterable[tuple[str, Iterable[ParsedDocument]]],
     unreadable: list[dict[str, Any]],
     processes: int = 1,
     keeps_duplicates: bool = False,
 ) -> Iterator[Document]:
-    sources = _read_all(files, processes)
-    sources += ((name, _parse_definition(content, processes)) for name, content in inline)
+    sources = [*_read_all(files, processes), *inline]
     spare = yaml_text.SPARE_BYTES
 
     def limited(document: ParsedDocument) -> ParsedDocument:
@@ -175,6 +177,22 @@ def _parse_definition(definition: Any, processes: int) -> Iterator[ParsedDocumen
             documents.append(document._replace(message=message))
     for number, document in enumerate(documents, start=1):
         yield document._replace(number=number)
+
+
+def _parse_template(content: Any) -> Iterator[ParsedDocument]:
+    """Unlike kustomize, kubernetes.core accepts a key twice. Unlike kubectl, it fails at an unknown tag."""
+    number = 0
+    for document in _parse_definition(content, 1):
+        number, duplicates = document.number, []
+        for duplicate in document.duplicate_keys:
+            kept = value_at(document.value, duplicate.field)
+            if json.dumps(duplicate.lost, sort_keys=True) != json.dumps(kept, sort_keys=True):  # 1 == True in Python.
+                duplicates.append(duplicate)
+        yield document._replace(duplicate_keys=tuple(duplicates))
+    if isinstance(content, str) and "!" in content:
+        for line in yaml_text.unknown_tag_lines(content.encode(errors="replace")):
+            message = "YAML reads a value that starts with ! as a tag, so the value is lost: put it in quotes"
+            yield ParsedDocument(number, line, message=message)
 
 
 def _read_all(paths: list[str], processes: int) -> list[tuple[str, Iterable[ParsedDocument]]]:

@@ -44,6 +44,7 @@ _MAX_DUPLICATES = 20  # in one mapping
 _UTF_16 = (b"\xff\xfe", b"\xfe\xff")
 
 _TAG_PREFIX = "tag:yaml.org,2002:"
+_TAG_NAMES = frozenset(["binary", "bool", "float", "int", "map", "merge", "null", "seq", "str", "timestamp"])
 
 
 class ParsedDocument(NamedTuple):
@@ -109,6 +110,16 @@ def scalar_tokens(text: bytes) -> Iterator[tuple[Any, bool, bool]]:
                 yield token, previous == "?", depth > 0
             depth += (token.id in ("[", "{")) - (token.id in ("]", "}"))
             previous = token.id
+
+
+def unknown_tag_lines(text: bytes) -> Iterator[int]:
+    """Yield the line of each tag that YAML does not define, up to the first error. kubectl ignores such a tag."""
+    loader = _Loader(text)
+    with suppress(YAMLError):
+        while event := loader.get_event():
+            tag = getattr(event, "tag", None)
+            if tag not in (None, "!") and tag.removeprefix(_TAG_PREFIX) not in _TAG_NAMES:
+                yield event.start_mark.line + 1
 
 
 def _redefining_composer(parser: Any) -> Any:

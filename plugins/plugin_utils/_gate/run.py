@@ -100,6 +100,10 @@ def run_gate(
 
     result = _with_flags(result, flags) if flags else result
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
+    if options.mask:
+        from .reports.redaction import without_secrets
+
+        result = without_secrets(result, options.mask)
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), *limits(result), room_limit(result)]
     parts += [incompleteness(result), _describe_changes(result, sent), *failures]

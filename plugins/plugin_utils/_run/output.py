@@ -8,13 +8,16 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from functools import wraps
+from importlib import import_module
 from typing import Any, ParamSpec
 
+from ansible.release import __version__ as core_version
 from ansible.utils.display import Display
 
 from ...module_utils._base.log_text import escaped
 
 Arguments = ParamSpec("Arguments")
+_RECORDS_SECRETS = tuple(map(int, core_version.split(".")[:2])) >= (2, 22)
 _COLOR = re.compile(r"(\x1b\[[0-9;]*m)")
 
 
@@ -28,6 +31,11 @@ def show(text: str, color: str | None = None, *, has_colors: bool = False) -> No
 def warn(text: str) -> None:
     """Print a warning."""
     Display().warning(escaped(text))
+
+
+def mask_secrets(text: str) -> str:
+    """Replace the values of vaults, as Ansible does on the screen. It records them only since ansible-core 2.22."""
+    return str(import_module("ansible.module_utils.secrets").mask_secrets(text)) if _RECORDS_SECRETS else text
 
 
 def escapes_message(run: Callable[Arguments, dict[str, Any]]) -> Callable[Arguments, dict[str, Any]]:

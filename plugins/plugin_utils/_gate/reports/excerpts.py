@@ -200,8 +200,11 @@ class _Document:
 
 def _field_span(node: yaml.Node, field: str) -> _Span:
     """Return the span of the field, or of its closest parent if it is missing."""
-    key = node
-    for name in field_keys(field):
+    key, names = node, field_keys(field)
+    strings = _child(node, "stringData") if names[:1] == ["data"] and names[1:] else None
+    if strings and _child(strings[1], names[1]):  # The API server validates it as a part of `data`.
+        names[0] = "stringData"
+    for name in names:
         child = _child(node, name)
         if child is None:
             break

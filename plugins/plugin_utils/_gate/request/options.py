@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ....module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
@@ -121,6 +121,7 @@ class GateOptions(NamedTuple):
     trusts_repository: bool = False  # Only kubectl-gate has this flag.
     is_thorough: bool = False  # With `kubectl-gate -v`, every node of a capacity table is checked for removal.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
+    mask: Callable[[str], str] | None = None  # In a task, it replaces the secrets that Ansible knows.
 
     @property
     def has_manifests(self) -> bool:

@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.action import manifest
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports import FORMATS
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.k8s_options import INSTEAD_OF_HELM
-from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.options import GATE_ARGUMENT_SPEC
+from ansible_collections.quorum.kube.plugins.plugin_utils._gate.request.options import DETAILS, GATE_ARGUMENT_SPEC
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.conftest import (  # noqa: F401
     builders,
     path_with_builders,
@@ -48,7 +48,7 @@ def gate(controller, tmp_path, monkeypatch):
         for name, content in files.items():
             Path(name).parent.mkdir(parents=True, exist_ok=True)
             Path(name).write_text(content, encoding="utf-8")
-        variables = {"app": "web", "password": SECRET, "ansible_search_path": [str(tmp_path)]}
+        variables = {"app": "web", "password": SECRET, "pin": 73519864, "ansible_search_path": [str(tmp_path)]}
         return controller.run(manifest, variables, state="gated", **options)
 
     return run
@@ -103,6 +103,67 @@ def test_a_template_that_is_no_manifest_is_an_error_and_is_not_skipped(gate, con
     result = gate({"a.j2": VALID.replace("NAME", "a"), "b.j2": content}, template=["a.j2", "b.j2"])
 
     assert [("unreadable", "b.j2")] == [(each["rule"], each["source"]["file"]) for each in result["findings"]]
+
+
+IN_SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: "
+IN_CONTAINER = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n  - name: c\n    image: i\n    "
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        IN_SECRET + "{password:{{ password }}}",
+        IN_SECRET + "{password: x,{{ password }}!}",
+        IN_CONTAINER + "env: [{name: PW, value:{{ password }}}]",
+        IN_CONTAINER + "env: [{name: PW={{ password }}}]",
+        IN_CONTAINER + "env: [{name: PW, valueFrom: {{ password }}}]",
+        IN_CONTAINER + "args: --password={{ password }}",
+        IN_CONTAINER + "args: 'a\": {{ password }}'",
+        IN_CONTAINER + "args: [--pin, {{ pin }}]",
+        IN_CONTAINER + "args: [echo password: {{ password }}]",
+        IN_CONTAINER + "imagePullPolicy: {{ password }}",
+    ],
+)
+def test_a_slip_never_shows_the_value_of_a_variable(gate, controller, content):
+    reports = [{"format": name, "path": f"out/{name}"} for name in FORMATS]
+
+    result = gate({"a.j2": content}, template="a.j2", report=reports, return_values=DETAILS)
+
+    shown = json.dumps([result, controller.lines, [path.read_text("utf-8") for path in Path("out").iterdir()]])
+    assert (False, False) == (SECRET in shown, "73519864" in shown)
+    assert content.count("\n") + 1 == result["findings"][0]["source"]["line"]
+    assert "(left out)" in result["findings"][0]["field"] + result["findings"][0]["message"]
+
+
+@pytest.mark.parametrize(
+    ("field", "quoted"), [("imagePullPolicy: Sometimes", '"Sometimes"'), ("args: {{ 6 * 7 }}", "42")]
+)
+def test_a_written_or_a_short_value_is_quoted(gate, field, quoted):
+    assert f"value: {quoted}: " in gate({"a.j2": IN_CONTAINER + field}, template="a.j2")["findings"][0]["message"]
+
+
+def test_no_report_has_a_secret_that_ansible_knows(gate):
+    secret = pytest.importorskip("ansible.module_utils.secrets").register_secret("from-a-vault")
+
+    gate({}, definition=f"{IN_CONTAINER}args: --password={secret}", report=["a.json"])
+
+    assert secret not in Path("a.json").read_text("utf-8")
+    assert "--password=$REDACTED$" in Path("a.json").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("second", "passed"), [("'tty': true", True), ("tty: false", False), ("tty: 1", False)])
+def test_a_repeated_key_is_an_error_only_if_a_value_is_lost(gate, second, passed):
+    result = gate({"a.j2": f"{IN_CONTAINER}tty: true\n    {second}"}, template="a.j2")
+
+    assert passed != any(each["rule"] == "unreadable" for each in result["findings"])
+
+
+@pytest.mark.parametrize(("value", "lines"), [("!{{ password }}", [5]), ("'!{{ password }}'", []), ("!!str 1", [])])
+def test_a_value_that_becomes_a_tag_is_an_error(gate, value, lines):
+    result = gate({"a.j2": f"{IN_SECRET}\n  password: {value}\n"}, template="a.j2")
+
+    assert lines == [each["source"]["line"] for each in result["findings"]]
+    assert SECRET not in json.dumps(result)
 
 
 def test_no_kustomization_completes_a_template_of_the_role_base(gate):

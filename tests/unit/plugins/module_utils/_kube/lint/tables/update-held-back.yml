@@ -47,3 +47,13 @@
         selector: {matchLabels: {app: cache}}
         template: {metadata: {labels: {app: cache}}, spec: {containers: [{name: c}]}}
   expected: []
+- case: negative replicas are only invalid
+  input:
+    - kind: StatefulSet
+      apiVersion: apps/v1
+      metadata: {name: db}
+      spec:
+        replicas: -1
+        selector: {matchLabels: {app: db}}
+        template: {metadata: {labels: {app: db}}, spec: {containers: [{name: c}]}}
+  expected: []
