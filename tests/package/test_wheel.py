@@ -65,7 +65,7 @@ def test_the_wheel_has_everything_that_the_tarball_runs(sh):
 def test_the_help_names_the_directory_that_has_the_pages_and_the_examples(sh):
     directory = sh(f"{INSTALL}; kubectl-gate --help").split()[-1]
 
-    sh(f'for part in docs examples/one-vm; do diff -r "$SOURCE"/$part {directory}/$part; done')
+    sh(f'for part in CHANGELOG.md docs examples/one-vm; do diff -r "$SOURCE"/$part {directory}/$part; done')
 
 
 def test_a_wheel_from_a_used_checkout_has_no_secret(sh):
