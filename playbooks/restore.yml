@@ -1,5 +1,5 @@
 ---
-# Restores a cluster on blank hosts, from a backup. See docs/backup.md.
+# Restores a cluster on blank hosts, from a backup. See docs/restore.md.
 #   kube_restore_from     path of the file on the controller, or `repository` for the newest in kube_backup_repository
 #   kube_confirm          restore:CLUSTER; otherwise the run ends with its plan
 - name: Check the settings of Ansible

@@ -1,6 +1,6 @@
 ---
 # Restores local-path volumes from the repositories of their nodes: those whose directories are missing, or else those of
-# kube_restore_claims. See docs/backup.md.
+# kube_restore_claims. See docs/volume_backup.md.
 #   kube_restore_claims   NAMESPACE/CLAIM whose files to replace; without the next variable, the run lists their snapshots
 #   kube_restore_from     repository:ID
 #   kube_confirm          volume_restore:CLUSTER; otherwise a replacement ends with its plan

@@ -33,8 +33,8 @@ Back up and restore:
   restore:
     arguments: --ask-vault-pass -e kube_restore_from=FILE -e kube_confirm=restore:CLUSTER
     options: kube_restore_from kube_restore_paths
-    guide: backup.md
-  volume_restore: {options: kube_restore_claims kube_restore_from, guide: backup.md#restore-volumes}
+    guide: restore.md
+  volume_restore: {options: kube_restore_claims kube_restore_from, guide: volume_backup.md#restore-volumes}
 
 Operate etcd:
   etcd_backup: {guide: backup.md#etcd-snapshots}

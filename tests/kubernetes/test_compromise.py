@@ -81,7 +81,7 @@ def test_only_the_new_password_opens_the_repository(directory, program):
     def restic(command):
         return run(command, directory, RESTIC_REPOSITORY="repository")
 
-    backups = (DOCS / "backup.md").read_text(encoding="utf-8")
+    backups = (DOCS / "volume_backup.md").read_text(encoding="utf-8")
     function = re.search(r"(?ms)^volume_password\(\) \{.*?^\}", backups)[0]
     run("\n".join([function, *commands("volume_password")]), directory)
     add, show, remove = commands(program)

@@ -196,7 +196,7 @@ def test_a_restore_refuses_two_senders_until_the_backups_of_the_copy_are_deleted
         reader.find(repository, "example", "")
     assert of_original.id == reader.find(repository, "example", of_original.id[:8])[0]
 
-    script = commands_of("docs/backup.md", "restic forget").replace("20270105T044210Z", RESTORED)
+    script = commands_of("docs/restore.md", "restic forget").replace("20270105T044210Z", RESTORED)
     subprocess.run(["bash", "-ec", script], env={**os.environ, **repository.environment()}, check=True)
     assert of_original.id == reader.find(repository, "example", "")[0]
 

@@ -563,7 +563,7 @@ def test_backup_prune_names_what_it_cannot_prune_and_goes_on_with_one_login_for_
 
 
 def test_the_documented_function_derives_the_password_of_a_node():
-    page = (Path(__file__).resolve().parents[2] / "docs/backup.md").read_text(encoding="utf-8")
+    page = (Path(__file__).resolve().parents[2] / "docs/volume_backup.md").read_text(encoding="utf-8")
     function = re.search(r"^volume_password\(\) \{.*?^\}", page, re.DOTALL | re.MULTILINE)[0]
 
     output = subprocess.check_output(["sh", "-c", f"{function}; volume_password n1"], input=f"{PASSWORD}\n", text=True)

@@ -101,7 +101,7 @@ def test_a_reference_links_to_a_page_that_has_the_name(reference, pattern):
 
 @pytest.mark.parametrize(("exit_code", "kept"), [(0, range(2, 13)), (1, range(1, 13))], ids=["good", "failed"])
 def test_the_job_that_dumps_a_database_deletes_the_oldest_dump_only_after_a_good_one(tmp_path, exit_code, kept):
-    page = (ROOT / "docs/backup.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/volume_backup.md").read_text(encoding="utf-8")
     _claim, job = yaml.safe_load_all(re.search(r"(?s)# dump\.yml\n(.*?)```", page)[1])
     *shell, script = job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["command"]
     for day in range(1, 13):

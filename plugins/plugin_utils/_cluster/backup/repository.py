@@ -83,7 +83,7 @@ def rivals_problem(place: str, rivals: Sequence[Sequence[Listed]], expected: str
     choices = [f"repository:{history[-1]} {_sender(history[-1])}" for history in rivals]
     found = f"backups of {len(rivals)} clusters that have run at the same time: {', and '.join(choices)}"
     fix = "after a practice restore, stop that cluster, and delete its backups with restic forget"
-    return Problem(place, found, f"{expected}; {fix}, see docs/backup.md#practice-a-restore")
+    return Problem(place, found, f"{expected}; {fix}, see docs/restore.md#delete-the-backups-of-a-practice-cluster")
 
 
 def _sender(snapshot: Listed) -> str:

@@ -59,7 +59,7 @@ def report(uploads: Uploads, volumes: Sequence[Volume], other_claims: Sequence[s
     topology, lines, failures = uploads.topology, [], []
     if not has_repository(topology):
         lacking = f"no backup has the data of {plural(len(volumes), 'local-path volume')}"
-        return Report([f"{lacking}; see docs/backup.md#back-up-volumes"] if volumes else [], [])
+        return Report([f"{lacking}; see docs/volume_backup.md#back-up-volumes"] if volumes else [], [])
     if uploads.sender and uploads.of_cluster.get("is_sent") is True:
         lines.append(f"{uploads.sender} has sent the cluster to kube_backup_repository")
     elif uploads.sender:

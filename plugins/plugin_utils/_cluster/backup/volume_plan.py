@@ -36,7 +36,7 @@ from .plan import MIB
 from .repository import SOURCE
 
 CAUTION = (
-    "the files were copied while pods ran, so check each database, or load its dump: docs/backup.md#dump-a-database"
+    "the files were copied while pods ran, so check each database, or load its dump: docs/volume_backup.md#load-a-dump"
 )
 SFTP_LOGIN = "an SSH key of root that the server accepts, and its host key; see docs/backup.md#other-storage"
 _LATER = "run quorum.kube.volume_restore for it later"

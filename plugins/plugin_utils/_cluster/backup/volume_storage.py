@@ -21,7 +21,7 @@ from ..topology_fact import TopologyFact
 from . import repository
 from .volume_plan import VolumeContext
 
-_DAMAGE = "docs/backup.md#replace-a-damaged-repository"
+_DAMAGE = "docs/volume_backup.md#replace-a-damaged-repository"
 
 
 class VolumeStorage:

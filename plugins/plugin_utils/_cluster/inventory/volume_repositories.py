@@ -71,7 +71,7 @@ def node_repository(above: Repository, node_name: str) -> Repository:
 
 @cache
 def _derive(password: str, salt: str) -> str:
-    """A node can try passwords against its own, so the function is slow. docs/backup.md has it for people.
+    """A node can try passwords against its own, so the function is slow. docs/volume_backup.md has it for people.
 
     The cost is one of those in OWASP's Password Storage Cheat Sheet. A change would lock users out of their backups.
     """

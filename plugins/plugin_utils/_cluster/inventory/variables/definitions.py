@@ -692,7 +692,7 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             change=in_place(),
         ),
         "kube_volume_repository": Variable(
-            "below it, a worker node has a restic repository for its [local-path volumes](backup.md#back-up-volumes)",
+            "below it, a worker node has a restic repository for its [local-path volumes](volume_backup.md)",
             secret(0),
             "",
             per_host=True,
@@ -711,12 +711,12 @@ SECTIONS: Mapping[str, dict[str, Variable]] = {
             "the claims that no node sends, as patterns such as `monitoring/*`", claim_patterns, [], change=in_place()
         ),
         "kube_restore_claims": _run_option(
-            "the claims (`NAMESPACE/CLAIM`) whose files `volume_restore` [replaces](backup.md#restore-volumes)",
+            "the claims (`NAMESPACE/CLAIM`) whose files `volume_restore` [replaces](volume_backup.md#restore-volumes)",
             claims,
             [],
         ),
         "kube_restore_paths": _run_option(
-            "files and directories that a restore may write besides [the usual ones](backup.md#what-a-restore-writes)",
+            "files and directories that a restore may write besides [the usual ones](restore.md#what-a-restore-writes)",
             string_list,
             [],
         ),

@@ -139,7 +139,7 @@ def volume_logins(context: PreflightContext) -> Findings:
     topology, settings, findings = context.topology, context.topology.host_settings, []
     for name in topology.volume_senders:
         if variable := shared_login(settings, topology.control_plane, name):
-            found, fix = "the login of kube_backup_repository", "see docs/backup.md#the-volumes-of-worker-nodes"
+            found, fix = "the login of kube_backup_repository", "see docs/volume_backup.md#the-volumes-of-worker-nodes"
             findings.append(PreflightFinding("value", name, variable, found, SEPARATE_LOGIN, fix))
     yield from merge_duplicates(findings, len(topology.hosts))
 

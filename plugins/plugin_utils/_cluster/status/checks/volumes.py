@@ -113,7 +113,7 @@ def _why_unsent(context: StatusContext, volume: Volume) -> tuple[str, str] | Non
     if name not in context.kubeadm_nodes or topology["by_name"][name]["node_name"] != volume.node:
         return f"its node {volume.node} is not in the inventory", "add that host"
     if name not in topology["volume_senders"]:
-        return f"{name} has no {URL}", "set that and run site (docs/backup.md#the-volumes-of-worker-nodes)"
+        return f"{name} has no {URL}", "set that and run site (docs/volume_backup.md#the-volumes-of-worker-nodes)"
     if not is_own_path(volume.path, topology["by_name"][name]["data_dir"]):
         return f"its path on {name} is not one that the add-on local-path chooses", _MOVE
     if any(host.health.volumes.uploads is None for host in context.inspected_hosts([name])):
