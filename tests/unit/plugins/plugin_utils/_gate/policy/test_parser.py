@@ -237,7 +237,10 @@ def test_every_rule_of_the_gate_can_be_named() -> None:
     source += (CHECKOUT / "plugins/module_utils/_kube/results/validity.py").read_text(encoding="utf-8")
     rule_ids = set(re.findall(r'Finding(?:\.from_certainty)?\(\s*"([a-z-]+)"', source))
 
-    assert rule_ids | {"needs-new-node"} == SCHEDULING_RULES | {"invalid", "unreadable"}
+    assert rule_ids | {"needs-new-node", "separates-pods", "waits-for-job"} == SCHEDULING_RULES | {
+        "invalid",
+        "unreadable",
+    }
     assert read_policy({"findings": dict.fromkeys([*SCHEDULING_RULES, "trap"], "note")}).severities
 
 
