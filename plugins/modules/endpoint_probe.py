@@ -21,7 +21,11 @@ options:
     required: true
   port: {type: int, default: 6443, description: Port of the endpoint.}
   server_name: {type: str, description: Name or address that the certificate must contain. Defaults to O(host).}
-  names: {type: list, elements: str, default: [], description: More names and addresses to look up in RV(certificate).}
+  names:
+    description: More names and addresses. RV(certificate) shows which of them the server's certificate covers.
+    type: list
+    elements: str
+    default: []
   attempts:
     description: Number of connections. With 3 backends, 12 connections reach every backend in 97% of runs.
     type: int

@@ -26,7 +26,9 @@ options:
       usage:
         description:
           - The quantities C(memory), C(rootfs), C(logs) and C(volumes), and the counts C(rootfsInodes), C(logsInodes),
-            C(volumesInodes) and C(processes). Pods without usage are evicted first.
+            C(volumesInodes) and C(processes).
+          - If you omit this option, the pod has no usage statistics. Under memory or disk pressure, the kubelet evicts
+            such a pod first.
           - C(volumes) is a total, or a mapping of volume names to quantities. In a mapping, only local volumes count.
         type: dict
   stats_summary:
@@ -56,8 +58,9 @@ options:
         type: str
   hugepages:
     description:
-      - Memory reserved as huge pages, which Kubernetes 1.37 and later subtract from V(memory.available).
-      - Set it only if the observed values come from an older kubelet. A newer kubelet has already subtracted it.
+      - Memory that is reserved as huge pages. Kubernetes 1.37 and later subtract this amount from V(memory.available).
+      - Set this option only to predict for such a version with values that an older kubelet has observed. The values
+        of a newer kubelet already exclude the huge pages.
     type: str
   conditions:
     description: Node conditions for RV(admission). Each is V(MemoryPressure), V(DiskPressure) or V(PIDPressure).
@@ -69,7 +72,7 @@ options:
     type: bool
     default: false
   split_image_fs:
-    description: Whether only images are on a separate file system, without the writable layers.
+    description: Whether images are on a separate file system, but the containers' writable layers are not.
     type: bool
     default: false
   node_memory:

@@ -13,7 +13,8 @@ author:
   - The quorum.kube authors (@quorum-kube)
 description:
   - Checks all manifests together for validity, QoS class, scheduling, relations between objects, and a policy.
-  - With O(state=gated), finds the charts, kustomizations and releases of Flux and Argo CD, and checks each.
+  - With O(state=gated), also finds Helm charts, kustomizations, and the releases that Flux or Argo CD declare. The
+    module checks each of these releases.
   - To apply, runs a server-side dry run, applies server-side in dependency order, and waits for the rollout.
   - If a check or the dry run finds an error, the task fails and changes nothing.
 options:
@@ -23,8 +24,9 @@ options:
       - V(present) checks the manifests against the live cluster, or against O(snapshot), and applies them. If this
         module has applied a field, and you delete that field from the manifest, the field is removed from the object.
         The task fails if a manifest is a Helm hook that runs only for a deletion or a rollback.
-      - V(absent) deletes the objects in reverse order. The manifests only have to be readable. The task fails if
-        deleting a Namespace or CRD would also delete a PersistentVolumeClaim that is not in the manifests.
+      - V(absent) deletes the objects in reverse order. The manifests must be readable, but need not pass the checks.
+        The task fails if deleting a Namespace or CRD would also delete a PersistentVolumeClaim that is not in the
+        manifests.
     type: str
     choices: [absent, gated, present]
     required: true
@@ -60,23 +62,24 @@ options:
     description:
       - Which of the large return values to return. All other values are always returned. Reports contain all values.
       - With thousands of objects, Ansible needs seconds to copy these values, so list only the values that you use.
-      - Ansible prints all values of a failed task. So if you do not set this option, a failed task returns only
-        V(findings) of the large values.
+      - Ansible prints all values of a failed task. So if you do not set this option, a failed task returns
+        V(findings), but none of the other large values.
     type: list
     elements: str
     choices: [eviction, findings, objects, placements, pods, rollouts, survival]
     default: [eviction, findings, objects, placements, pods, rollouts, survival]
   kustomize:
     description:
-      - Whether a kustomization may read bases outside O(src), anywhere in its checkout.
+      - Whether a kustomization may read bases outside O(src). The bases can then be anywhere in the Git checkout that
+        contains the kustomization.
       - Required to apply or delete a kustomization. C(kustomize) or C(kubectl) then runs without a sandbox, and
         downloads remote bases with your credentials.
     type: bool
     default: false
   fetch:
     description:
-      - Whether to download the remote charts, bases and Git sources that O(chart_cache) lacks, with C(helm) and C(git).
-        Requires O(state=gated).
+      - Whether to download remote charts, bases and Git sources if they are not in O(chart_cache). The module downloads
+        them with C(helm) and C(git). Requires O(state=gated).
       - The downloads use the proxy variables and the logins of the controller's environment. The programs that render
         the manifests get neither these variables nor these logins.
     type: bool
@@ -91,8 +94,9 @@ options:
     default: []
   mirrors:
     description:
-      - Maps a host, or a host and the start of a path, to the URL from which to download instead. A mirror is an
-        allowed host.
+      - Mirrors for the downloads. Each key is a host, or a host and the start of a path. Each value is the URL from
+        which to download instead.
+      - You do not need to list a mirror in O(allowed_hosts).
     type: dict
     default: {}
   chart_cache:
@@ -104,8 +108,9 @@ options:
     type: path
   crds:
     description:
-      - Files or directories with the CRDs of custom resources, which another release installs. They are not applied.
-      - CEL rules, and admission policies, need the library C(cel-expr-python) on the controller.
+      - Files or directories with CRDs that another release installs. The gate checks your custom resources against
+        these CRDs, but does not apply the CRDs.
+      - CEL rules and admission policies need the library C(cel-expr-python) on the controller.
     type: list
     elements: path
     default: []
@@ -142,12 +147,13 @@ options:
   release_name:
     description:
       - Name under which O(chart) is installed.
-      - Without this option, the gate guesses the name. If a shorter name would avoid an error, that error is only a
-        note.
+      - Without this option, the gate guesses the name. The guessed name can cause an error, such as an object name that
+        is too long. If a shorter release name avoids the error, the gate reports a note instead.
     type: str
   config:
     description:
-      - File to use instead of the repository's C(.kubectl-gate.yaml), such as the one of the target branch.
+      - File to use instead of the repository's C(.kubectl-gate.yaml). To check a pull request, for example, pass the
+        C(.kubectl-gate.yaml) of its target branch.
       - The paths in that file are relative to the root of the checkout. Requires O(state=gated).
     type: path
   create_namespace:
@@ -170,14 +176,17 @@ options:
     default: false
   pod_network:
     description:
-      - The cluster's C(kube_network), with the suffix V(-without-policy) if C(kube_network_policy) is false.
+      - The pod network of the cluster, which is the value of the inventory variable C(kube_network). If
+        C(kube_network_policy) is false, append V(-without-policy).
       - With that suffix, each NetworkPolicy gets a warning that it has no effect.
     type: str
     choices: [none, routed, routed-without-policy, vxlan, vxlan-without-policy]
   service_subnet:
     description:
-      - The cluster's C(kube_service_subnet), which is one CIDR, or one of each IP family with a comma.
-      - A Service that requires another IP family is an error. The default ServiceCIDR of the cluster takes precedence.
+      - The Service subnet of the cluster, which is the value of the inventory variable C(kube_service_subnet). For a
+        dual-stack cluster, separate the IPv4 CIDR and the IPv6 CIDR with a comma.
+      - A Service that requires another IP family is an error.
+      - If the cluster has a default ServiceCIDR, the gate uses that object instead of this option.
     type: str
   node_memory:
     description: Memory of a node, as a quantity. Required to compute C(oom_score_adj).
@@ -258,16 +267,16 @@ options:
         type: str
       force_conflicts:
         description:
-          - Whether to overwrite a field that another field manager owns. That reverts a change by hand. If V(false),
-            such a conflict is an error.
+          - Whether to overwrite a field that another field manager owns. With V(true), the apply reverts a change that
+            was made by hand. With V(false), such a conflict is an error.
           - The default is V(true), or V(false) with O(server_side).
         type: bool
 notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
   - The task's C(environment) can select the cluster, with E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG). If the play has
     C(become), or C(module_defaults) that name a cluster for kubernetes.core, the task must name its cluster.
-  - With O(state=gated), a cluster in the task's C(environment) counts like O(kubeconfig). The variables of your shell
-    never make a check connect. O(live=false) checks without any cluster.
+  - With O(state=gated), the gate connects to a cluster that the task's C(environment) names, as it does with
+    O(kubeconfig). The variables of your shell alone never cause a connection. O(live=false) checks without any cluster.
   - As in M(ansible.builtin.copy), a relative input comes from the role's C(files), or from the playbook's directory.
     O(report) and O(chart_cache) are relative to the playbook's directory.
   - To apply, you need the verbs C(get), C(list), C(patch) and C(create) on the objects.
@@ -280,8 +289,8 @@ notes:
   - The dry run also sends one pod of each workload, if you may create pods. The checks use the pod that it returns.
   - If an object's namespace does not exist yet, the dry run tests the object in the namespace V(default). If the
     object needs another new object, such as a CRD, the dry run cannot test it, and you get the note V(not-asked).
-  - If the API server does not see such a new object yet, the module tries up to ten times. You then get the note
-    V(seen-late).
+  - During the apply, the API server may not yet see a new object, such as a CRD, that another object needs. The module
+    then sends the other object up to ten times, and you get the note V(seen-late).
   - If an object is rejected despite the dry run, the module stops after the current stage. See RV(applied).
   - Each item of a C(loop) is checked alone. With O(state=gated), the task warns about that if it has a cluster or
     writes a report.

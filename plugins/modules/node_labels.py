@@ -72,8 +72,8 @@ options:
   owner:
     description:
       - Name of the ownership record, such as V(database). Owners never change each other's keys.
-      - A task must declare all keys of its owner on a node, because the module removes that owner's other keys. So
-        give each task its own owner.
+      - On each node of the task, the module removes every key of this owner that the task does not declare. So give
+        each task its own owner.
       - The playbooks and the role use V(inventory).
     type: str
     required: true

@@ -48,13 +48,13 @@ notes:
   - Webhooks, extenders and out-of-tree plugins are ignored. Quotas apply to the pods that are replaced in a rollout,
     or after a node failure.
   - ResourceClaims are matched with the devices of the ResourceSlices. Without ResourceSlices, the result is
-    V(unknown). It is also V(unknown) for constraints, for shared devices, and for selectors that do more than compare
-    a value with a literal.
+    V(unknown). The result can also be V(unknown) if a claim has C(constraints), if a device has
+    C(allowMultipleAllocations), or if a selector does more than compare a value with a literal.
   - If several nodes are equally good, kube-scheduler picks a random node, and this module picks the first. The same
     applies to preemption.
-  - If the number of nodes times the number of pods exceeds 20,000, only some results list their nodes. A pod that
-    does not fit always lists them. The first replica of each workload lists them until that limit is reached. See
-    RV(results[].nodes_listed).
+  - If the number of nodes times the number of pods exceeds 20,000, only some results list the nodes by name. The
+    result of a pod that does not fit always lists the nodes. The result of a workload's first replica lists the nodes,
+    until these results together reach 20,000 nodes. See RV(results[].nodes_listed).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

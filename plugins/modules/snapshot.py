@@ -23,7 +23,8 @@ options:
     required: true
 notes:
   - You need the verb C(list) on nodes and pods. If you may not list another kind, the module skips it, and warns.
-  - The file has one JSON document for each page of a list. The last document names the kinds that are complete.
+  - The API server returns each list in pages, and the file has one JSON document for each page. The last document
+    names the kinds for which the file has all objects.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
