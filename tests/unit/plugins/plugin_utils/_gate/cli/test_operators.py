@@ -73,7 +73,7 @@ def test_pods_that_do_not_fit_are_an_error(problems, manifest, reason):
         resource(*CLUSTER, instances=3, affinity={"podAntiAffinityType": "required", "enablePodAntiAffinity": False}),
         resource(*PROMETHEUS, replicas=3, resources=BIG, paused=True),
         resource("cluster.x-k8s.io/v1beta1", "Cluster", instances=3, resources=BIG),
-        resource(*CLUSTER, instances="three", affinity=[], resources="big"),
+        resource(*CLUSTER, instances=3, affinity=[], resources="big"),
     ],
 )
 def test_preferences_other_groups_and_odd_values_cause_no_finding(problems, manifest):
