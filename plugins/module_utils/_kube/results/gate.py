@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from shlex import quote
 from typing import TYPE_CHECKING, Any, NamedTuple, Optional
 
 from ..api.documents import INLINE_SOURCES, Document
@@ -109,6 +110,12 @@ class UncheckedPods(NamedTuple):
 def one_path(paths: Sequence[str]) -> str:
     """Return the value of `pod_template_paths` that finds the templates at all these paths."""
     return f"[{','.join(paths)}]" if paths[1:] else "".join(paths)
+
+
+def template_option(objects: Sequence[UncheckedPods]) -> str:
+    """Return `KIND=PATH` for objects of one kind, quoted for a shell, or "" if they have no pod template."""
+    path = one_path(list(dict.fromkeys(path for each in objects for path in each.paths)))
+    return path and quote(f"{objects[0].subject.kind}={path}")
 
 
 class Summary(NamedTuple):

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ....module_utils._kube.api.cel import INSTALL_RUNTIME, NO_RUNTIME
 from ....module_utils._kube.api.findings import CEL, NOTE, PODS, Finding, Skipped, Subject
@@ -13,7 +13,7 @@ from ....module_utils._kube.api.unknown_pods import asks_for_resources, find_tem
 from ....module_utils._kube.api.workloads import TemplatePaths, api_group, pod_templates, template_source
 from ....module_utils._kube.lint.framework.objects import PATCH
 from ....module_utils._kube.lint.support.messages import first_and_more
-from ....module_utils._kube.results.gate import GateResult, UncheckedPods
+from ....module_utils._kube.results.gate import GateResult, UncheckedPods, template_option
 from ....module_utils._kube.results.workload import subject_of
 from ....module_utils._kube.validation.objects.served_apis import is_built_in_group
 from ..cel.runtime import is_installed
@@ -30,7 +30,7 @@ def with_unchecked_pods(result: GateResult, request: Request, paths: TemplatePat
     kinds = sorted({*request.policy.unchecked_kinds, *request.configuration.unchecked_kinds})
     kinds += sorted({each.kind for each in gaps})
     place = ".kubectl-gate.yaml or the policy" if request.configuration.is_possible else "the policy"
-    fix = f"to accept that, put `unchecked_kinds: [{', '.join(kinds)}]` into {place}"
+    fix = f"{_how_to_check(gaps)}to accept unchecked pods, put `unchecked_kinds: [{', '.join(kinds)}]` into {place}"
     return result._replace(
         findings=[*result.findings, *(_finding(each, fix) for each in gaps)], unchecked_templates=unchecked
     )
@@ -63,6 +63,14 @@ def _custom_resources(request: Request, paths: TemplatePaths) -> Iterator[Unchec
         if found or asks_for_resources(value):
             is_accepted = not accepted.isdisjoint([kind, value["kind"]])
             yield UncheckedPods(subject_of(document, request.manifests.namespace), kind, found, is_accepted)
+
+
+def _how_to_check(gaps: Sequence[UncheckedPods]) -> str:
+    """Return the start of the fix, or "" if no resource has a pod template."""
+    kinds = sorted({each.subject.kind for each in gaps if each.paths})
+    values = (template_option([each for each in gaps if each.subject.kind == kind]) for kind in kinds)
+    options = " and ".join(f"the option pod_template_paths {value}" for value in values)
+    return options and f"to check the pods of {' and '.join(kinds)}, pass {options}; "
 
 
 def _finding(pods: UncheckedPods, fix: str) -> Finding:

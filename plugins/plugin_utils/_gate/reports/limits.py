@@ -6,12 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from shlex import quote
 
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.findings import CEL_RULE, PODS, WEBHOOK, Finding, Skipped
 from ....module_utils._kube.lint.support.messages import first_and_more
-from ....module_utils._kube.results.gate import GateResult, UncheckedPods, one_path
+from ....module_utils._kube.results.gate import GateResult, UncheckedPods, template_option
 
 MAX_UNCHECKED_KINDS = 2
 MAX_WEBHOOKS = 5
@@ -36,9 +35,9 @@ def unchecked_template_lines(result: GateResult) -> list[str]:
         if not pods.is_accepted:
             by_kind.setdefault(pods.subject.kind, []).append(pods)
     lines = []
-    for kind, objects in list(by_kind.items())[:MAX_UNCHECKED_KINDS]:
-        path = one_path(list(dict.fromkeys(path for each in objects for path in each.paths)))
-        advice = f"pass --pod-template-paths {quote(f'{kind}={path}')}" if path else "the kind has no pod template"
+    for objects in list(by_kind.values())[:MAX_UNCHECKED_KINDS]:
+        option = template_option(objects)
+        advice = f"pass --pod-template-paths {option}" if option else "the kind has no pod template"
         lines.append(f"pods not checked: {first_and_more([each.subject.title for each in objects])}; {advice}")
     if rest := list(by_kind)[MAX_UNCHECKED_KINDS:]:
         lines.append(f"pods not checked, also of {', '.join(rest)}")

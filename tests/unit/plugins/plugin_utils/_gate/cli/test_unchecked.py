@@ -90,6 +90,15 @@ def test_the_line_in_the_fix_accepts_the_kinds(check, file, flags):
     assert (0, True) == (code, lines[-1].endswith("; pods not checked for 2 objects, as configured)"))
 
 
+def test_the_fix_starts_with_the_option_that_checks_the_pods(check):
+    fix = check([TRAIN_JOB, CLONE_SET])[1][-1].partition("; fix: ")[2]
+    option = "--pod-template-paths CloneSet=spec.template"
+
+    assert fix.startswith(f"to check the pods of CloneSet, pass {option}; to accept unchecked pods, put ")
+    assert 0 == check([CLONE_SET], flags=option)[0]
+    assert "; fix: to accept unchecked pods, put " in check([TRAIN_JOB])[1][-1]
+
+
 def test_the_fix_keeps_the_accepted_kinds_and_names_only_a_file_that_is_read(check):
     files = {"policy.yml": "unchecked_kinds: [CloneSet, TrainJob.example.com]"}
 
