@@ -171,8 +171,11 @@ def _budget_problem(pod: AffectedPod) -> tuple[str, str]:
         names = ", ".join(each.name for each, _healthy in pod.budgets)
         return f"the PodDisruptionBudgets {names} all select it", "change their selectors, so that only one matches"
     cause = budget.objection(healthy)
+    no_minimum, no_maximum = (  # The API server accepts only one of them.
+        f" in place of {key}" if budget.setting == key else "" for key in ("minAvailable", "maxUnavailable")
+    )
     if budget.expected <= 0:
-        return cause, "use minAvailable with an integer, or remove the budget"
+        return cause, f"use minAvailable with an integer{no_maximum}, or remove the budget"
     if not pod.is_ready:
         return cause, "set unhealthyPodEvictionPolicy: AlwaysAllow in the budget, so that an unready pod can be evicted"
     repair = "repair the pods that are not ready, make room for those that are Pending"
@@ -181,8 +184,8 @@ def _budget_problem(pod: AffectedPod) -> tuple[str, str]:
     if healthy < budget.expected:
         return cause, f"{repair}, and relax the budget"
     if pod.workload[0] not in SCALABLE_KINDS:  # maxUnavailable needs an owner that has a number of replicas.
-        return cause, f"relax the budget, for example to minAvailable: {healthy - 1}"
-    return cause, "relax the budget, for example to maxUnavailable: 1"
+        return cause, f"relax the budget, for example to minAvailable: {healthy - 1}{no_maximum}"
+    return cause, f"relax the budget, for example to maxUnavailable: 1{no_minimum}"
 
 
 def _pending_fix(pod: AffectedPod, is_uncordoned: bool) -> str:

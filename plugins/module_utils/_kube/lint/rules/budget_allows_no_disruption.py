@@ -39,7 +39,8 @@ def check(context: CheckContext) -> Diagnostics:
             pods = f"{plural(minimum if temporary else maximum, 'pod')} of {' and '.join(map(str, workloads))}"
             until = " until the workload scales up" if temporary else ""
             message = f"{field} {value} allows no eviction with {pods}, so node drains hang{until}"
-            budget_fix, first = "use maxUnavailable: 1", workloads[0]
+            budget_fix = "use maxUnavailable: 1" + (" in place of minAvailable" if field == "minAvailable" else "")
+            first = workloads[0]
             replica = Edit("add a replica", {"spec.replicas": (first.replicas or 0) + 1}, first.owner.subject)
             if obj := context.by_identity.get(("policy", "PodDisruptionBudget", namespace, name)):
                 fix = either(Edit(budget_fix, {"spec.minAvailable": REMOVE, "spec.maxUnavailable": 1}), replica)

@@ -27,7 +27,8 @@ def check(context: CheckContext) -> Diagnostics:
             ends = all(each.spec.get("restartPolicy") in ("Never", "OnFailure") for each in unscalable or workloads)
             effect = "wait until the pods finish" if ends else "hang"
             message = f"{field} {budget.spec[field]} allows no eviction because {cause}, so node drains {effect}"
-            fix = "use minAvailable with an integer, or remove the budget"
+            instead = " in place of maxUnavailable" if field == "maxUnavailable" else ""
+            fix = f"use minAvailable with an integer{instead}, or remove the budget"
             yield Diagnostic(budget, FRAGILE, f"spec.{field}", message, fix)
 
 

@@ -45,6 +45,7 @@ class Budget:
     evicts_unhealthy: bool
     has_operator: bool = False  # A custom resource owns it directly.
     has_failed: bool = False  # Its controller reports SyncFailed.
+    setting: str = ""  # minAvailable or maxUnavailable
 
     @property
     def never_allows(self) -> bool:
@@ -206,7 +207,9 @@ def stored_budget(document: Document) -> Budget:
         0 if has_failed else int_or_default(status.get(key)) for key in ("expectedPods", "desiredHealthy")
     )
     name, healthy = namespaced_name(document)[1], int_or_default(status.get("currentHealthy"))
-    return Budget(name, expected, desired, healthy, policy == "AlwaysAllow", has_custom_owner(document), has_failed)
+    budget = Budget(name, expected, desired, healthy, policy == "AlwaysAllow", has_custom_owner(document), has_failed)
+    settings = (key for key in ("minAvailable", "maxUnavailable") if field_at(document, f"spec.{key}") is not None)
+    return replace(budget, setting=next(settings, ""))
 
 
 def _parse_budget(document: Document, pods: Sequence[Evictable]) -> Budget:

@@ -225,7 +225,8 @@ def test_force_overrides_a_budget():
     plan = removal("n1", probes(objects=BLOCKED), kube_drain_force=True)
 
     assert ["n1"] == plan.drained_nodes
-    assert [f"warning: {HANGS} (fix: relax the budget, for example to maxUnavailable: 1)"] == plan.lines[1:]
+    fix = "relax the budget, for example to maxUnavailable: 1 in place of minAvailable"
+    assert [f"warning: {HANGS} (fix: {fix})"] == plan.lines[1:]
 
 
 def test_a_pod_without_room_elsewhere_waits_in_maintenance_and_prevents_a_removal():

@@ -295,9 +295,9 @@ def budget(name="web", available=1):
 @pytest.mark.parametrize(
     ("release", "expected"),
     [
-        ([app(), budget()], "use maxUnavailable: 1, or add a replica"),
-        ([app(), budget(available="51%")], "use maxUnavailable: 1"),
-        ([app(cpu="3"), budget()], "use maxUnavailable: 1"),
+        ([app(), budget()], "use maxUnavailable: 1 in place of minAvailable, or add a replica"),
+        ([app(), budget(available="51%")], "use maxUnavailable: 1 in place of minAvailable"),
+        ([app(cpu="3"), budget()], "use maxUnavailable: 1 in place of minAvailable"),
     ],
     ids=["both work", "the finding stays", "the replica has no room"],
 )

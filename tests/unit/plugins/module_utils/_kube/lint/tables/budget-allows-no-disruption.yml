@@ -18,7 +18,7 @@
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
       message: minAvailable 1 allows no eviction with 1 pod of Deployment web, so node drains hang
-      fix: "use maxUnavailable: 1, or add a replica"
+      fix: "use maxUnavailable: 1 in place of minAvailable, or add a replica"
 - case: two thirds of three round up to three
   input:
     - kind: PodDisruptionBudget
@@ -38,7 +38,7 @@
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
       message: minAvailable 67% allows no eviction with 3 pods of Deployment web, so node drains hang
-      fix: "use maxUnavailable: 1, or add a replica"
+      fix: "use maxUnavailable: 1 in place of minAvailable, or add a replica"
 - case: maxUnavailable 0
   input:
     - kind: PodDisruptionBudget
@@ -85,7 +85,7 @@
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
       message: minAvailable 80% allows no eviction with 1 pod of Deployment web, so node drains hang until the workload scales up
-      fix: "use maxUnavailable: 1, or add a replica"
+      fix: "use maxUnavailable: 1 in place of minAvailable, or add a replica"
 - case: another kind of autoscaler sets the replicas
   input:
     - kind: PodDisruptionBudget
@@ -106,7 +106,7 @@
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
       message: minAvailable 1 allows no eviction with 1 pod of Deployment web, so node drains hang until the workload scales up
-      fix: "use maxUnavailable: 1, or add a replica"
+      fix: "use maxUnavailable: 1 in place of minAvailable, or add a replica"
 - case: one of two may be evicted, a percentage that rounds up, no replicas, and an unknown count
   input:
     - kind: PodDisruptionBudget
@@ -172,4 +172,4 @@
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
       message: minAvailable 2 allows no eviction with 2 pods of Rollout web, so node drains hang
-      fix: 'use maxUnavailable: 1, or add a replica'
+      fix: 'use maxUnavailable: 1 in place of minAvailable, or add a replica'

@@ -28,7 +28,7 @@
       message: >-
         maxUnavailable 1 allows no eviction because Job job has no scale subresource, so node drains wait until the pods
         finish
-      fix: use minAvailable with an integer, or remove the budget
+      fix: use minAvailable with an integer in place of maxUnavailable, or remove the budget
     - severity: warning
       certainty: fragile
       object: PodDisruptionBudget default/daemons
@@ -40,7 +40,7 @@
       object: PodDisruptionBudget default/pods
       field: spec.maxUnavailable
       message: maxUnavailable 50% allows no eviction because Pod p has no scale subresource, so node drains hang
-      fix: use minAvailable with an integer, or remove the budget
+      fix: use minAvailable with an integer in place of maxUnavailable, or remove the budget
 - case: an integer, a suspended Job, bare pods next to a Deployment, and no pods
   input:
     - {<<: *budget, metadata: {name: a}, spec: {minAvailable: 1, selector: {matchLabels: {app: pods}}}}
