@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
+from ...api.edits import Edit, either
 from ...api.findings import DEAD
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
@@ -89,12 +90,12 @@ def _missing(context: CheckContext, obj: InputObject, reference: Reference, rele
         hint, fix = f", but namespace {elsewhere} has one", f"correct the namespace, or add the {kind}"
         if namesake := context.by_identity.get((target.group, kind, elsewhere, name)):
             fix = namespace_fix(namesake, namespace) or fix
-    if kind == "IngressClass" and certain:  # A class that is added by hand has no controller.
-        classes = " or ".join(sorted(each for _namespace, each in context.after_apply(kind, target.group)))
-        fix = f"install an ingress controller with the class {name}"
-        fix = f"set {field} to {classes}, or {fix}" if classes else fix
     if kind == "IngressClass":
-        fix += caution(obj.value, context.after_apply(kind, target.group).values())
+        classes = context.after_apply(kind, target.group)
+        warning = caution(obj.value, classes.values())
+        edits = (Edit(f"set {field} to {each}", {field: each}) for _namespace, each in sorted(classes))
+        install = f"install an ingress controller with the class {name}"  # A class alone has no controller.
+        fix = either(*edits, install + warning) if certain else fix + warning
     is_local = namespace and namespace == obj.namespace and (kind not in SUPPLIED or context.names(kind, namespace))
     if not (certain or hint or is_local):
         return None

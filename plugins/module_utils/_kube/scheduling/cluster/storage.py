@@ -200,10 +200,17 @@ class Storage:
         """Return the properties of the claim's provisioner, if it is a well-known one."""
         return known_driver(self.provisioner(claim))
 
+    def lacks_driver(self, provisioner: str) -> bool:
+        """Return whether a provisioner is a CSI driver that is certainly not installed."""
+        name = MIGRATED.get(provisioner, provisioner)
+        is_registered = "/" in name or name in self.drivers or any(name in each for each in self.limits.values())
+        return not is_registered and self.snapshot.is_complete("CSIDriver") and self.snapshot.is_complete("CSINode")
+
     @cached_property
     def shared_classes(self) -> list[str]:
         """The sorted names of the classes that are known to provision ReadWriteMany file systems."""
-        drivers = {name: known_driver(each.provisioner) for name, each in self.classes.items()}
+        installed = {name: each for name, each in self.classes.items() if not self.lacks_driver(each.provisioner)}
+        drivers = {name: known_driver(each.provisioner) for name, each in installed.items()}
         return sorted(name for name, driver in drivers.items() if driver and not driver.rejected_modes)
 
     def bind(self, claim: Claim, volume: PersistentVolume) -> None:

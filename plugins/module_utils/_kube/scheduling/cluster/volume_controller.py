@@ -55,8 +55,7 @@ def driver_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
     if driver is None:
         return None
     failure = None if driver.is_configurable else unsupported_mode(storage, claim)
-    is_registered = "/" in name or name in storage.drivers or any(name in each for each in storage.limits.values())
-    if not is_registered and storage.snapshot.is_complete("CSIDriver") and storage.snapshot.is_complete("CSINode"):
+    if storage.lacks_driver(name):
         cause = f"StorageClass {claim.storage_class} needs the CSI driver {name}, which is not installed"
         failure = BindingFailure(cause, f"install the driver {name}, or set storageClassName to another class")
     elif claim.volume_mode == "Block" and not driver.has_block_mode:
@@ -108,12 +107,11 @@ def _find_volume(storage: Storage, claim: Claim) -> PersistentVolume | BindingFa
 
 
 def _missing_volume_fix(storage: Storage, claim: Claim) -> str:
-    unbound = [name for name, volume in storage.volumes.items() if not volume.claim_ref]
+    unbound = [name for name, volume in storage.volumes.items() if not (volume.claim_ref or volume.deleting)]
     for name in get_close_matches(claim.volume, unbound, n=1):
-        fix = f"set volumeName to {name}, which is not bound"
-        if not claim.access_modes <= storage.volumes[name].access_modes:
-            fix += f", and accessModes to what that offers: {', '.join(sorted(storage.volumes[name].access_modes))}"
-        return f"{fix}; or add the volume"
+        mismatch = volume_mismatch(storage, claim, storage.volumes[name])
+        also = f", and {mismatch.fix}" if mismatch else ""
+        return f"set volumeName to {name}, which is not bound{also}; or add the volume"
     return "correct or remove volumeName, or add the volume"
 
 
@@ -137,10 +135,12 @@ def _named_volume(storage: Storage, claim: Claim) -> PersistentVolume | BindingF
 
 
 def volume_mismatch(storage: Storage, claim: Claim, volume: PersistentVolume) -> Optional[BindingFailure]:
-    """Return the first error of checkVolumeSatisfyClaim."""
+    """Return the first error of checkVolumeSatisfyClaim, with a fix for all of them."""
+    if volume.deleting:
+        cause = f'the volume is marked for deletion "{volume.name}"'
+        return BindingFailure(cause, "set another volumeName in the claim")
     default = "" if claim.names_class else f' (the claim gets the default class "{claim.storage_class}")'
     checks = (
-        (volume.deleting, f'the volume is marked for deletion "{volume.name}"', "another volumeName"),
         (
             volume.capacity < (claim.request or 0),
             "requested PV is too small",
@@ -163,7 +163,11 @@ def volume_mismatch(storage: Storage, claim: Claim, volume: PersistentVolume) ->
             f"accessModes: [{', '.join(sorted(volume.access_modes))}]",
         ),
     )
-    return next((BindingFailure(cause, f"set {value} in the claim") for fails, cause, value in checks if fails), None)
+    failed = {cause: value for fails, cause, value in checks if fails}
+    fix = f"set {' and '.join(failed.values())} in the claim"
+    if volume.volume_mode != claim.volume_mode:
+        fix += f", and use {'volumeDevices' if volume.volume_mode == 'Block' else 'volumeMounts'} in its pods"
+    return BindingFailure(next(iter(failed)), fix) if failed else None
 
 
 def _provisioning_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:

@@ -184,9 +184,9 @@ def _unserved_ingress(state: Records, ingress: Object) -> Iterator[Entry]:
     classes = {own[2]: field_at(each, "spec.controller") for own, each in state.objects("IngressClass").items()}
     if name in classes and not controller_services(state, ("IngressClass", "", name)):
         summary = f"hint: it has no address, and no controller of its class {name} was found, so perhaps none serves it"
-        others = "".join(f", or set spec.ingressClassName to {other}" for other in classes if other != name)
-        fix = f"check that a controller for that class runs{others}"
-        fix += caution(ingress, (each for own, each in state.objects("IngressClass").items() if own[2] != name))
+        fix = "check that a controller for that class runs"
+        if others := [other for other in classes if other != name]:
+            fix += f", or {_class_fix(state, ingress, others)}"
         yield Entry(HINT, key, summary, fix=fix, is_problem=False)
     elif field_at(ingress, "spec.ingressClassName"):
         return
@@ -196,9 +196,15 @@ def _unserved_ingress(state: Records, ingress: Object) -> Iterator[Entry]:
         yield Entry(BROKEN_LINK, key, summary, fix=fix, is_problem=not state.is_new(ingress))
     elif name not in classes and (name or TRAEFIK not in classes.values()):  # It also serves those without a class.
         summary = "hint: it has no address and names no existing class, so probably no controller serves it"
-        fix = f"set spec.ingressClassName to {' or '.join(classes)}"
-        fix += caution(ingress, state.objects("IngressClass").values())
-        yield Entry(HINT, key, summary, fix=fix, is_problem=False)
+        yield Entry(HINT, key, summary, fix=_class_fix(state, ingress, list(classes)), is_problem=False)
+
+
+def _class_fix(state: Records, ingress: Object, names: list[str]) -> str:
+    """Prefer the classes whose controller was found. The labels do not reveal every controller."""
+    served = [name for name in names if controller_services(state, ("IngressClass", "", name))]
+    doubt = "" if served else ", if its controller runs (none was found)"
+    classes = (state.document("IngressClass", "", name) for name in served or names)
+    return f"set spec.ingressClassName to {' or '.join(served or names)}{doubt}{caution(ingress, classes)}"
 
 
 def _unserved_route(state: Records, route: Object) -> Iterator[Entry]:

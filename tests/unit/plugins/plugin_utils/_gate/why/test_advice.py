@@ -328,7 +328,7 @@ def test_a_job_with_a_second_container_may_miss_its_deadline_because_of_it(why, 
     ("name", "mode", "expected"),
     [
         ("disk1", "ReadWriteOnce", "set volumeName to disk, which is not bound; or add the volume"),
-        ("disk1", "ReadWriteMany", "to disk, which is not bound, and accessModes to what that offers: ReadWriteOnce"),
+        ("disk1", "ReadWriteMany", "to disk, which is not bound, and set accessModes: [ReadWriteOnce] in the claim"),
         ("archive", "ReadWriteOnce", "correct or remove volumeName, or add the volume"),
     ],
 )

@@ -84,6 +84,7 @@ CLASS = stored("IngressClass", "edge", metadata={"labels": CHART}, controller="e
 GATEWAY = stored("Gateway", "main", listeners=[{"name": "http", "port": 80, "protocol": "HTTP"}])
 SITE = [*WEB, service(), CLASS]
 CONTROLLER = [*workload("edge", "a", containers=[APP]), service("edge", "edge", metadata={"labels": CHART})]
+NONE_FOUND = ", if its controller runs (none was found)"
 METRICS_API = stored(
     "APIService",
     "v1beta1.metrics.k8s.io",
@@ -262,7 +263,10 @@ def test_a_controller_that_was_not_found_is_not_checked(why, target, name, objec
 @pytest.mark.parametrize(
     ("objects", "fixes"),
     [
-        ([ingress()], ["check that a controller for that class runs, or set spec.ingressClassName to other"]),
+        (
+            [ingress()],
+            [f"check that a controller for that class runs, or set spec.ingressClassName to other{NONE_FOUND}"],
+        ),
         ([ingress(status=ADDRESS)], []),
         ([*CONTROLLER, ingress()], []),
     ],
@@ -288,7 +292,11 @@ def test_the_links_show_that_an_ingress_has_no_address(why):
 def test_a_missing_class_gets_those_that_exist(why):
     fix = first(why, [*SITE, stored("IngressClass", "other"), ingress(ingressClassName="nginx")], "ing/shop")["fix"]
 
-    assert "set spec.ingressClassName to edge or other, or install an ingress controller with the class nginx" == fix
+    assert [
+        "set spec.ingressClassName to edge",
+        "set spec.ingressClassName to other",
+        "install an ingress controller with the class nginx",
+    ] == fix.split(", or ")
 
 
 @pytest.mark.parametrize(("target", "port"), [("ing/shop", 81), ("svc/web", 80)])
@@ -435,7 +443,19 @@ def test_an_ingress_in_the_wrong_namespace(why):
 
 
 def test_an_ingress_without_a_class_learns_the_classes(why):
-    assert "set spec.ingressClassName to edge" == first(why, [*SITE, ingress(ingressClassName=None)], "ing/shop")["fix"]
+    fix = first(why, [*SITE, ingress(ingressClassName=None)], "ing/shop")["fix"]
+
+    assert f"set spec.ingressClassName to edge{NONE_FOUND}" == fix
+
+
+@pytest.mark.parametrize("name", [None, "other"])
+def test_a_hint_names_the_class_that_has_a_controller(why, name):
+    def hints(name):
+        classes = [stored("IngressClass", "other"), stored("IngressClass", "third")]
+        found = entries(why, [*SITE, *CONTROLLER, *classes, ingress(ingressClassName=name)], "ing/shop")
+        return [entry["fix"].rpartition(", or ")[2] for entry in found if entry["topic"] == "hint"]
+
+    assert (["set spec.ingressClassName to edge"], []) == (hints(name), hints("edge"))
 
 
 @pytest.mark.parametrize(
