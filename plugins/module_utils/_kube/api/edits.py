@@ -13,6 +13,7 @@ from .findings import Subject
 from .objects import items, mapping
 
 REMOVE = None  # As in a merge patch, null removes a field.
+OR_SENTENCE = ". Or "  # separates long alternatives; the text report starts a line for each
 _SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")  # the index or key in brackets, or else the name
 _REMOVED = object()
 
@@ -29,12 +30,14 @@ class EditingFix(str):
     """The text of a fix, which remembers its alternatives so that the gate can try those that are edits."""
 
     alternatives: Sequence[Union[str, Edit]]
+    separator: str
+    fallback: str  # the advice if no alternative passes its trial
 
 
-def either(*alternatives: Union[str, Edit]) -> EditingFix:
+def either(*alternatives: Union[str, Edit], separator: str = ", or ", fallback: str = "") -> EditingFix:
     """Return the fix that offers the alternatives. A text is advice that needs a decision, or another object."""
-    fix = EditingFix(", or ".join(each.text if isinstance(each, Edit) else each for each in alternatives))
-    fix.alternatives = alternatives
+    fix = EditingFix(separator.join(each.text if isinstance(each, Edit) else each for each in alternatives))
+    fix.alternatives, fix.separator, fix.fallback = alternatives, separator, fallback
     return fix
 
 

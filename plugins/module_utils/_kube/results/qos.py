@@ -68,6 +68,15 @@ class QosResult(NamedTuple):
     by_lower_limits: Sequence[FieldChange] = ()  # the alternative to `to_guaranteed`
     replicas: Optional[int] = None
 
+    def settings(self, changes: Sequence[FieldChange]) -> str:
+        """Return a text such as `set limits.cpu=1, requests.memory=1Gi in web`."""
+        names = {container.path: container.name for container in self.containers}
+        by_owner: dict[str, list[str]] = {}
+        for field, _before, after in changes:
+            path, setting = field.rsplit(".resources.", 1)
+            by_owner.setdefault(names.get(path, "spec.resources"), []).append(f"{setting}={after}")
+        return "set " + "; ".join(f"{', '.join(settings)} in {owner}" for owner, settings in by_owner.items())
+
     def price(self, pods: int = 0) -> str:
         """Return what `to_guaranteed` reserves, as a clause, or "". `pods` counts if the manifest has fewer."""
         count = max(pods, self.replicas or 0)

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 
 from ....module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
+from ....module_utils._kube.resources.guarantee import FieldChange
 from ....module_utils._kube.results.gate import GateResult
 from ....module_utils._kube.results.qos import QosResult
 
@@ -45,13 +46,16 @@ def with_written_paths(written: QosResult, admitted: QosResult) -> QosResult:
     own = {container.name: container.path for container in written.containers}
     paths = {each.path: own.get(each.name) or each.path.rpartition("[")[0] for each in admitted.containers}
     containers = [container._replace(path=paths[container.path]) for container in admitted.containers]
-    changes = []
-    for change in admitted.to_guaranteed:
+    added = tuple(f"{path}." for path in paths if paths[path] not in own.values())
+    if any(change.field.startswith(added) for change in admitted.to_guaranteed):  # No change of the manifest helps.
+        admitted = admitted._replace(to_guaranteed=[], more_requests={}, by_lower_limits=())
+
+    def as_written(change: FieldChange) -> FieldChange:
         path, separator, rest = change.field.partition(".resources.")
-        if path in paths and paths[path] not in own.values():  # No change of the manifest makes the pod Guaranteed.
-            return admitted._replace(containers=containers, to_guaranteed=[])
-        changes.append(change._replace(field=paths.get(path, path) + separator + rest))
-    return admitted._replace(containers=containers, to_guaranteed=changes)
+        return change._replace(field=paths.get(path, path) + separator + rest)
+
+    raised, lowered = (list(map(as_written, each)) for each in (admitted.to_guaranteed, admitted.by_lower_limits))
+    return admitted._replace(containers=containers, to_guaranteed=raised, by_lower_limits=lowered)
 
 
 def _notes(result: GateResult) -> Iterator[Finding]:

@@ -41,9 +41,12 @@ def with_tried_edits(request: Request, result: GateResult, check: Check) -> Gate
     untried = {each.finding for batch in pending for each in batch}
 
     def tried(finding: Finding) -> Finding:
-        alternatives = enumerate(_alternatives(finding))
+        if not isinstance(fix := finding.fix, EditingFix):
+            return finding
+        alternatives = enumerate(fix.alternatives)
         kept = (each for position, each in alternatives if isinstance(each, str) or (finding, position) in safe)
-        return finding._replace(fix=str(either(*kept)) or (AT_LIMIT if finding in untried else ""))
+        text = str(either(*kept, separator=fix.separator))
+        return finding._replace(fix=text or (AT_LIMIT if finding in untried else fix.fallback))
 
     return result._replace(findings=list(map(tried, result.findings)))
 

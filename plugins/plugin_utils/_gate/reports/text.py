@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
+from ....module_utils._kube.api.edits import OR_SENTENCE
 from ....module_utils._kube.api.findings import ERROR, NOTE, Finding, Subject
 from ....module_utils._kube.results.gate import GATED, NO_MANIFEST, NO_ROOT, GateResult
 from ....module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
@@ -297,7 +298,7 @@ class _Report(NamedTuple):
             yield self._heading(
                 one_line(workload.title) if workload.template.role else _title(qos.subject), qos.qos_class, ""
             )
-            for label, line in explain_class(qos):
+            for label, line in explain_class(qos, bool(self.result.nodes)):
                 yield from self._wrap(line, "  ", label)
         if len(explained) > MAX_WORKLOADS:
             yield f"{len(explained) - MAX_WORKLOADS} more classes are explained in the JSON report"
@@ -359,7 +360,8 @@ class _Report(NamedTuple):
             if finding.scheduler_message and self.is_complete:
                 yield from self._wrap(finding.scheduler_message, indent, "scheduler: ")
             if finding.fix:
-                yield from self._wrap(finding.fix, indent, "fix: ")
+                for number, way in enumerate(finding.fix.split(OR_SENTENCE)):
+                    yield from self._wrap(way, indent, " or: " if number else "fix: ")
             if template := finding.template:
                 yield from self._wrap(
                     template.file + (f":{template.line}" if template.line else ""), indent, "template: "

@@ -6,12 +6,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from ....module_utils._base.log_text import one_line
 from ....module_utils._base.text import plural
 from ....module_utils._kube.api.quantity import Quantity, parse_quantity
-from ....module_utils._kube.resources.guarantee import FieldChange
 from ....module_utils._kube.resources.qos import GUARANTEED
 from ....module_utils._kube.resources.resource_names import CPU, MEMORY
 from ....module_utils._kube.results.qos import ContainerQos, QosResult
@@ -34,15 +33,17 @@ def where_pods_run(workload: WorkloadReport, node_count: int) -> str:
     return one_line(", ".join(names))
 
 
-def explain_class(qos: QosResult) -> Iterator[tuple[str, str]]:
+def explain_class(qos: QosResult, has_cluster: bool) -> Iterator[tuple[str, str]]:
     """Yield a label and a line for the reason of the class, and for each step up that the template can take."""
     yield "why: ", qos.reason
     if qos.to_guaranteed:
         is_guess = any(not {CPU, MEMORY}.issubset(container.requests) for container in qos.containers)
         caution = " (measure what has no request yet: these amounts are the scheduler's defaults)" if is_guess else ""
-        yield "for Guaranteed: ", _changes(qos, qos.to_guaranteed) + qos.price() + caution
+        if has_cluster and qos.more_requests:
+            caution += "; not tried on the nodes"
+        yield "for Guaranteed: ", qos.settings(qos.to_guaranteed) + qos.price() + caution
     if qos.by_lower_limits:
-        yield "or: ", _changes(qos, qos.by_lower_limits) + qos.risk
+        yield "or: ", qos.settings(qos.by_lower_limits) + qos.risk
     pinned = [container for container in qos.containers if container.exclusive_cpus and container.role != "init"]
     if pinned:
         cpus = ", ".join(f"{plural(container.exclusive_cpus, 'CPU')} for {container.name}" for container in pinned)
@@ -70,13 +71,3 @@ def _exclusive_cpu_step(qos: QosResult) -> str:
         return f"the same change gives {largest.name} {plural(cpus, 'CPU')}"
     also = "also " if qos.to_guaranteed else ""
     return f"{also}set requests.cpu={cpus}, limits.cpu={cpus} in {largest.name}"
-
-
-def _changes(qos: QosResult, changes: Sequence[FieldChange]) -> str:
-    """Return a text such as `set limits.cpu=1, requests.memory=1Gi in web`."""
-    names = {container.path: container.name for container in qos.containers}
-    by_owner: dict[str, list[str]] = {}
-    for field, _before, after in changes:
-        path, setting = field.rsplit(".resources.", 1)
-        by_owner.setdefault(names.get(path, "spec.resources"), []).append(f"{setting}={after}")
-    return "set " + "; ".join(f"{', '.join(settings)} in {owner}" for owner, settings in by_owner.items())

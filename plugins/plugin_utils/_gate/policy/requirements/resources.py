@@ -63,7 +63,7 @@ class MaxResources(NamedTuple):
             if amount is None and self.kind == "limit":
                 yield Violation(f"{name} has no limit, {allowed}", f"set a {name} limit")
             elif amount is not None and amount > maximum:
-                fix = f"lower the {self.kind}s of its containers by {(amount - maximum).canonical()} in total"
+                fix = f"lower the {self.kind}s of its containers by at least {(amount - maximum).canonical()} in total"
                 yield Violation(f"the {self.kind} for {name} is {amount.canonical()}, {allowed}", fix)
 
 

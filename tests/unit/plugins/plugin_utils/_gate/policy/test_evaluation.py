@@ -89,9 +89,7 @@ def test_a_finding_of_a_rule() -> None:
             severity="warning",
             object=Subject("Pod", "v1", "default", "web", "definition", 1, None),
             message="is BestEffort, not Guaranteed: no container requests or limits cpu or memory (it matters)",
-            fix="set spec.containers[0].resources.limits.cpu to 100m and "
-            "set spec.containers[0].resources.limits.memory to 200Mi, "
-            "which reserves 100m more cpu and 200Mi more memory",
+            fix="set limits.cpu=100m, limits.memory=200Mi in web, which reserves 100m more cpu and 200Mi more memory",
         )
     ] == check([{**GUARANTEED, "severity": "warning", "reason": "it matters"}], pod())
 

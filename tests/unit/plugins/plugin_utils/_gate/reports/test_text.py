@@ -206,7 +206,7 @@ def test_many_nodes_are_counted() -> None:
         (
             {"requests": {"cpu": "250m"}, "limits": {"cpu": "1500m", "memory": "1Gi"}},
             [
-                "for Guaranteed: set requests.cpu=1500m in c, which reserves 1250m more cpu",
+                "for Guaranteed: set requests.cpu=1500m in c, which reserves 1250m more cpu; not tried on the nodes",
                 "or: set limits.cpu=250m in c, which throttles the CPU at that limit",
                 "for exclusive CPUs: also set requests.cpu=2, limits.cpu=2 in c",
             ],
