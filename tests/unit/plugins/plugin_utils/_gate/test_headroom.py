@@ -116,6 +116,16 @@ def test_no_order_and_no_choice_of_nodes_strands_a_proven_pod():
     assert counts["stranded"] > 200
 
 
+def test_a_roomy_zone_takes_only_as_many_replicas_as_the_spread_allows():
+    selector = {"matchLabels": {"app": "web"}}
+    spread = {"topologyKey": ZONE, "labelSelector": selector, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
+    nodes = [node("a", "4", **{ZONE: "x"}), node("b", "8", **{ZONE: "x"}), node("c", "500m", **{ZONE: "y"})]
+
+    table = check([*nodes, *workload("web", "aa", topologySpreadConstraints=[spread])], survive=1).capacity
+
+    assert ["default/web-1"] == table.nodes[0].stranded
+
+
 def test_a_roomy_cluster_with_rules_needs_no_simulation_of_a_later_loss(monkeypatch):
     simulated, simulate = [], removals.simulate_loss
     monkeypatch.setattr(removals, "simulate_loss", lambda *arguments: simulated.append(1) or simulate(*arguments))
