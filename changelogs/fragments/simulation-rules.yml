@@ -40,3 +40,4 @@ bugfixes:
   - gate - ignores a quota such as ``limits.nvidia.com/gpu``, as Kubernetes does. Use ``requests.nvidia.com/gpu``.
   - gate - a LimitRange of the release replaces the stored LimitRange of the same name in the simulation, too.
   - schedule_info - ``survive`` and ``rollout`` count the ResourceQuotas.
+  - gate - in a simulated rollout, a waiting pod gets the resources of a stopped pod before the pods that are created later.

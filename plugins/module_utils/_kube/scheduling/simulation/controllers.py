@@ -284,9 +284,16 @@ def settle(queue: Queue, controllers: Sequence[Controller]) -> Iterator[tuple[Co
     while events != queue.events:
         events = queue.events
         active = [rounds for rounds in active if next(rounds, False)]
-        for result in queue.run():
+        for result in _schedule_round(queue):
             owner = queue.owners.of_manifests.get(result.replica.pod)
             controller = by_template.get(id(owner.template)) if owner else None
             if controller and controller.observe(result):
                 yield controller, result
-        queue.finish_terminations()
+
+
+def _schedule_round(queue: Queue) -> Iterator[SchedulingResult]:
+    """A pod that waits gets the room of a stopped one at once, before any pod that the next round creates."""
+    yield from queue.run()
+    queue.finish_terminations()
+    if queue.pending:
+        yield from queue.run()

@@ -305,3 +305,13 @@ def test_a_dead_node_takes_no_pod_after_the_simulation_of_its_own_loss():
     result = check([web], dead, N2, N3, *running(web, "n2", "n3"), survive=1)
 
     assert [True, False, False] == [loss.survives for loss in result.survival]
+
+
+def test_a_waiting_pod_gets_the_room_of_its_predecessor_before_a_later_pod_of_a_higher_priority():
+    one_down = {"maxSurge": 0, "maxUnavailable": 1}
+    web, previous = (make(1, "4", rolling=one_down, pod={"nodeSelector": {HOSTNAME: "n1"}}) for make in (app, old))
+    db = app(2, "1", "db", "StatefulSet", pod={"priorityClassName": "high"})
+
+    result = check([web, db], N1, N2, *running(previous, "n1"))
+
+    assert ([], {"web": ["n1"], "db": ["n2", "n2"]}) == (errors(result), nodes(result))
