@@ -17,6 +17,6 @@ bugfixes:
   - gate - ``loss-not-survived`` names its cause in the plain words of ``unschedulable``. ``-v`` and the JSON report keep the scheduler's message.
   - gate - tries both fixes for the QoS class Guaranteed, and omits one that would cause another error. The fix names containers instead of field paths.
   - gate - a fix for a PodDisruptionBudget says that ``maxUnavailable`` replaces ``minAvailable``, or the reverse.
-  - gate - the fix for a PersistentVolumeClaim names all fields that differ from its volume. It names no deleted volume, and no StorageClass whose driver is missing.
+  - gate - the fix for a PersistentVolumeClaim names all fields that differ from its volume. It names no deleted volume, and no class without its driver.
   - gate - tries an IngressClass before it advises that class. ``why`` prefers the classes whose controller it has found.
   - gate - the fix for ``pods-not-checked`` starts with ``--pod-template-paths`` if the custom resource has a pod template.
