@@ -9,18 +9,23 @@ reads `group_vars` and `host_vars` beside that one, and not beside the user's.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
+from jinja2.exceptions import UndefinedError
 
 from ...module_utils._base.change_classes import RUN
+from .._cluster.inventory.findings import PreflightFinding
 from .._cluster.inventory.hostvars import cluster_hosts
-from .._cluster.inventory.variables.definitions import VARIABLES
+from .._cluster.inventory.variables.definitions import VARIABLES, parse_variable
 from .._cluster.preflight.role_options import change_class, role_options
 from .._cluster.preflight.wiring import overridden_variables
+from .._values.plain import plain
 from .output import warn
 
 # The beginnings of the options of one run that the tasks read from the play.
@@ -46,22 +51,70 @@ def play_errors(names: Collection[str], task_vars: Mapping[str, Any], template: 
 
 
 def directory_errors(playbooks: Iterable[Path], task_vars: Mapping[str, Any], loader: DataLoader) -> list[str]:
-    """Return the lines about each file beside a playbook that sets a variable which its hosts of the cluster lack."""
+    """Return the lines about each file beside a playbook with a value that a host of the cluster would not get."""
     lines = []
     for directory in dict.fromkeys(path.parent for path in playbooks):
         for path, hosts in _variable_files(directory, task_vars["groups"], loader):
-            names, lacking = _own_names(path, loader), set[str]()
-            if names:
-                for variables in (task_vars["hostvars"][host] for host in hosts):
-                    lacking.update(name for name in names if name not in variables)
+            settings = _own_settings(path, loader)
+            if not settings:
+                continue
+            lacking, differing = set[str](), set[str]()
+            for host in hosts:
+                used = task_vars["hostvars"][host]
+                lacking.update(name for name in settings if name not in used)
+                others = [name for name in settings if name in used and not _is_same(name, settings, used)]
+                differing.update(_overriding(others, host, directory, task_vars["hostvars"], loader))
             if lacking:
                 lines.append(f"{path} sets {', '.join(sorted(lacking))}, which the run would ignore.")
+            if names := ", ".join(sorted(differing)):
+                lines.append(f"{path} and the inventory differ in {names}, and the run would ignore that file.")
     if lines:
         lines.append(
             "Ansible does not pass the files beside your playbook on to one that it imports."
             f" Move these variables to group_vars or host_vars beside the inventory, in {_inventory_dir(task_vars)}."
         )
     return lines
+
+
+def _overriding(
+    names: Collection[str], host: str, directory: Path, hostvars: Mapping[str, Any], loader: DataLoader
+) -> list[str]:
+    """Return the names that have another value in the plays of that directory.
+
+    Ansible decides that, because `-e` and some places of the inventory win there, too.
+    """
+    if not names:
+        return []
+    used, basedir = _values(names, hostvars[host]), loader.get_basedir()
+    loader.set_basedir(str(directory))
+    try:
+        own = _values(names, hostvars[host])
+    except AnsibleError:  # The host has a file there that cannot be opened, so the order is unknown.
+        return list(names)
+    finally:
+        loader.set_basedir(basedir)
+    return [name for name in names if not _is_same(name, own, used)]
+
+
+def _values(names: Iterable[str], variables: Mapping[str, Any]) -> dict[str, Any]:
+    """A template that fails, as without the facts of a play, has no value. Nor has a vault that stays closed."""
+    values = {}
+    for name in names:
+        with suppress(AnsibleError, UndefinedError):
+            values[name] = json.loads(json.dumps(plain(variables[name]), default=str))
+    return values
+
+
+def _is_same(name: str, first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:
+    """Also compare what the values mean, because an INI file has `true` and `2` as text."""
+    values = [_values([name], variables) for variables in (first, second)]
+    if values[0] == values[1]:
+        return True
+    if name not in VARIABLES or not all(values):
+        return False
+    findings: list[PreflightFinding] = []
+    parsed = [parse_variable("", each, name, findings) for each in values]
+    return parsed[0] == parsed[1] and not findings
 
 
 def _needs_inventory(name: str) -> bool:
@@ -80,18 +133,20 @@ def _variable_files(directory: Path, groups: Mapping[str, Any], loader: DataLoad
                 yield from ((path, hosts) for path in loader.find_vars_files(str(directory / kind), owner))
 
 
-def _own_names(path: str, loader: DataLoader) -> list[str]:
+def _own_settings(path: str, loader: DataLoader) -> dict[str, Any]:
     """A role variable that the playbooks set themselves belongs to another role with the same prefix."""
     try:
         content = loader.load_from_file(path, cache="all", unsafe=True, trusted_as_template=True)
     except AnsibleError as error:  # such as a vault that only the repository's other playbooks open
         warn(f"cannot check {path} for variables that belong beside the inventory: {error.message}")
-        return []
+        return {}
     if not isinstance(content, Mapping):
-        return []
-    return [
-        name for name in content if name in VARIABLES or (name in role_options() and name not in overridden_variables())
-    ]
+        return {}
+    return {
+        name: value
+        for name, value in content.items()
+        if name in VARIABLES or (name in role_options() and name not in overridden_variables())
+    }
 
 
 def _inventory_dir(task_vars: Mapping[str, Any]) -> str:

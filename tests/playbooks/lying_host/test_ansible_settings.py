@@ -103,14 +103,14 @@ def test_an_inventory_without_a_cluster_is_no_success(controller, name):
     assert [] == received
 
 
-def run_from_repository(controller, files, variables=None, *arguments):
+def run_from_repository(controller, files, variables=None, *arguments, forks=False):
     """Run a playbook that imports the check, and has its own directory with these files."""
     imported = {"import_playbook": str(ROOT / "playbooks/plays" / CHECK), "vars": variables or {}}
     for name, content in {"site.yml": [imported], **files}.items():
         path = controller / "repository" / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(content if isinstance(content, str) else yaml.safe_dump(content))
-    return run(controller, "repository/site.yml", *arguments)[0]
+    return run(controller, "repository/site.yml", *arguments, forks=forks)[0]
 
 
 @pytest.mark.quick
@@ -148,10 +148,36 @@ def test_a_setting_beside_each_playbook_on_the_way_to_the_collection_stops_the_r
     assert "etcd_version" not in message
 
 
+def test_another_value_beside_the_playbook_stops_the_run_only_if_it_wins_in_the_own_plays(controller):
+    inventory = {
+        "group_vars/all.yml": {"kube_batch": "2", "kube_swap": "allow", "kube_domain": "a.example.com"},
+        "host_vars/node-1.yml": {"kube_node_labels": {"disk": "ssd"}},
+    }
+    for name, content in inventory.items():
+        (controller / name).parent.mkdir(exist_ok=True)
+        (controller / name).write_text(yaml.safe_dump(content))
+    files = {
+        "group_vars/all.yml": {
+            "kube_cluster_name": "secret",
+            "kube_batch": 2,  # the same value
+            "kube_domain": "{{ 'a' }}.example.com",  # also the same
+            "kube_version": "1.35.0",  # -e wins.
+            "kube_swap": "allow",  # Only the file of the group differs.
+        },
+        "group_vars/kube_node.yml": {"kube_swap": "disable", "kube_node_labels": {}},  # host_vars win for the labels.
+    }
+
+    message = errors(run_from_repository(controller, files, None, "-ekube_version=1.34.3", forks=True))
+
+    assert "repository/group_vars/all.yml and the inventory differ in kube_cluster_name, and the run" in message
+    assert "repository/group_vars/kube_node.yml and the inventory differ in kube_swap, and the run" in message
+    assert "secret" not in message
+
+
 def test_the_other_files_of_a_repository_do_not_stop_the_run(controller):
     files = {
         "group_vars/all/main.yml": {
-            "kube_cluster_name": "also in the inventory",
+            "kube_cluster_name": "example",
             "haproxy_backends": [],
             "kube_own": 1,
         },
