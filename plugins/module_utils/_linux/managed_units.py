@@ -29,13 +29,13 @@ def write_units(host: Host, units: Mapping[str, str], settings: str, text: str) 
     return result
 
 
-def run_unit(host: Host, name: str, files: Sequence[str] = ()) -> bool:
-    """Enable and start a unit, and restart it if it or one of `files` has changed. Return whether it needs that."""
+def run_unit(host: Host, name: str, files: Sequence[str] = ()) -> list[str]:
+    """Enable and start a unit, and restart it if it or one of `files` has changed. Return the verbs for that."""
     params = {"name": name, "files": [f"{UNIT_DIR}/{name}", *files], "apply": "restart", "timeout": 30}
     result = converge(host, {**params, "config": [], "drop_ins": []})
     if result.get("failed"):
         raise OSError(None, "\n".join([result["msg"], *result["log"]]), name)
-    return bool(result["steps"])
+    return list(result["steps"])
 
 
 def remove_units(host: Host, names: Sequence[str], files: Sequence[str]) -> bool:

@@ -38,6 +38,8 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+programs: {type: list, elements: str, returned: with a repository, description: The missing or outdated programs.}
+units: {type: dict, returned: with a repository, description: The verbs of systemctl that each unit needs.}
 due: {type: bool, returned: with a repository, description: Whether a backup is missing or has failed.}
 volumes_due: {type: bool, returned: with a repository, description: The same for the volumes.}
 has_restic: {type: bool, returned: with a repository, description: Whether restic is installed.}

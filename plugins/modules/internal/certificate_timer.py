@@ -28,6 +28,8 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+programs: {type: list, elements: str, returned: with O(enabled=true), description: The missing or outdated programs.}
+units: {type: dict, returned: with O(enabled=true), description: The verbs of systemctl that each unit needs.}
 written: {type: list, elements: str, returned: with O(enabled=true), description: Configuration files that changed.}
 """
 

@@ -93,14 +93,15 @@ def install(host: Host, job: Job, settings: Params) -> Result:
         host.remove(job.state)
     values = {**program._asdict(), "python": python(host), "schedule": settings["schedule"], "spread": SPREAD_SECONDS}
     units = {timer: _TIMER.format(**values), f"{job.unit}.service": _SERVICE.format(**values)}
-    changed = write_application(host, program.path, program.module)
+    programs = [program.path] if write_application(host, program.path, program.module) else []
     result = write_units(host, units, job.settings, text)
-    changed |= run_unit(host, timer)
+    steps = run_unit(host, timer)
     health = upload_health(host, job)
     # A backup that has begun before a change of the settings has ended with the old ones.
     is_incomplete = any(not is_excluded(claim_of(path), settings["exclude"]) for path in read_state(host, job).left_out)
     is_due = is_outdated or is_incomplete or health is None or bool(health.problem)
-    return {**result, "changed": changed or result["changed"], "due": is_due}
+    changed = result["changed"] or bool(programs or steps)
+    return {**result, "changed": changed, "due": is_due, "programs": programs, "units": {timer: steps}}
 
 
 def upload_now(host: Host, job: Job, settings: Params, waits: bool) -> Result:
@@ -156,6 +157,8 @@ def work(host: Host, params: Params) -> Result:
     return {
         "changed": changed,
         "written": [path for job in jobs for path in results[job]["written"]],
+        "programs": [path for job in jobs for path in results[job]["programs"]],
+        "units": {name: steps for job in jobs for name, steps in results[job]["units"].items()},
         "diff": [entry for job in jobs for entry in results[job]["diff"]],
         "due": results[CLUSTER].get("due", False),
         "volumes_due": results[VOLUMES].get("due", False),

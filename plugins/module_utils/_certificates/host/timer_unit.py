@@ -57,13 +57,15 @@ def install(host: Host, settings: Settings) -> Result:
     files = [{"path": name, "content": text, "mode": "0644", "validate": ""} for name, text in texts.items()]
     result, timer = write_config_files(host, files), Service(host, TIMER)
     unit = timer.show()
-    restart = outdated or result["changed"] or unit.need_daemon_reload or not (unit.enabled and unit.healthy)
+    due = {"enable": not unit.enabled, "start": not unit.healthy, "reload": unit.need_daemon_reload}
+    steps = [verb for verb, is_due in due.items() if is_due]
+    restart = outdated or result["changed"] or bool(steps)
     if restart and not host.check_mode:
         if error := timer.systemctl(["daemon-reload", "enable", "restart"]):
             return {"failed": True, "msg": error}
         # The damage can have caused a failure. One with another cause returns with the next run, in a minute.
         Service(host, SERVICE).systemctl(["reset-failed"])
-    return {**result, "changed": restart}
+    return {**result, "changed": restart, "programs": [PROGRAM] if outdated else [], "units": {TIMER: steps}}
 
 
 def remove(host: Host) -> Result:

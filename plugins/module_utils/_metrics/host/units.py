@@ -79,13 +79,16 @@ def install(host: Host, params: Params) -> Result:
     settings = {name: params[name] for name in ("address", "components", "vip")}
     settings.update(port=PORT, token_checksum=params["token_checksum"])
     values = {"python": python(host), "server": SERVER, "collector": COLLECTOR, "settings": SETTINGS}
-    changes = [
-        write_application(host, path, ".".join(module.__name__.split(".")[-3:])) for path, module in _PROGRAMS.items()
+    programs = [
+        path
+        for path, module in _PROGRAMS.items()
+        if write_application(host, path, ".".join(module.__name__.split(".")[-3:]))
     ]
     units = {name: unit.format(**values) for name, unit in _UNITS.items()}
     result = write_units(host, units, SETTINGS, json.dumps(settings, indent=2, sort_keys=True) + "\n")
-    changes += [result["changed"], run_unit(host, TIMER), run_unit(host, SERVICE, [SETTINGS, SERVER])]
-    return {**result, "changed": any(changes)}
+    steps = {TIMER: run_unit(host, TIMER), SERVICE: run_unit(host, SERVICE, [SETTINGS, SERVER])}
+    changed = result["changed"] or bool(programs) or any(steps.values())
+    return {**result, "changed": changed, "programs": programs, "units": steps}
 
 
 def work(host: Host, params: Params) -> Result:

@@ -41,6 +41,7 @@ _STATES = {
     "reload": "has not loaded its files",
     "restart": "has not loaded its files",
 }
+_OWN_SERVICES = ("backup_repository", "certificate_timer", "host_metrics")
 _WITHOUT_HOST_NAME = ("etcd_service", "service_config")  # The other modules name their host in a problem.
 # The results come from a host, and can have any shape.
 MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
@@ -102,14 +103,32 @@ def _of_call(call: Call, result: Mapping[str, Any], security: Mapping[str, Any])
             yield Difference(f"the firewall needs {plural(count, 'command')}", _IN_PLACE)
     elif "differences" in result:
         yield from (Difference(*map(str, line)) for line in result["differences"])
+    elif result.get("changed") and module in _OWN_SERVICES:
+        yield from _of_own_service(call, result)
     elif result.get("changed") and result.get("diff"):
-        for diff in result["diff"]:
-            yield from _of_file(diff["after_header"], diff["before"], diff["after"], _cost(call, diff["after_header"]))
+        yield from _of_files(call, result)
     elif result.get("changed") and module in ("service_config", "etcd_service"):
         name = call.options.get("name", "etcd")
         yield from (Difference(f"{name} {_STATES[step]}", f"{step}s it") for step in result["steps"] if step in _STATES)
     elif result.get("changed"):
         yield from (Difference(text, _IN_PLACE) for text in _in_place(call, result))
+
+
+def _of_files(call: Call, result: Mapping[str, Any]) -> Iterator[Difference]:
+    for diff in result.get("diff", ()):
+        yield from _of_file(diff["after_header"], diff["before"], diff["after"], _cost(call, diff["after_header"]))
+
+
+def _of_own_service(call: Call, result: Mapping[str, Any]) -> list[Difference]:
+    """Return which of its settings, its programs and its units differ. New files explain the state of a unit."""
+    found = list(_of_files(call, result))
+    if not found:
+        for name, steps in result.get("units", {}).items():
+            verbs = (step.removeprefix("daemon-") for step in steps)
+            found += (Difference(f"{name} {_STATES[verb]}", f"{verb}s it") for verb in verbs if verb in _STATES)
+    for path in result.get("programs", ()):
+        found.append(Difference(f"the program {path} is missing, or from another version of the collection", _IN_PLACE))
+    return found or [Difference(f"a service of {_module(call)} is obsolete", _IN_PLACE)]
 
 
 def _in_place(call: Call, result: Mapping[str, Any]) -> Iterator[str]:
@@ -123,8 +142,6 @@ def _in_place(call: Call, result: Mapping[str, Any]) -> Iterator[str]:
             yield f"etcd's certificate {name} is due: {', '.join(entry['reasons'])}"
     elif module == "ssh_trust_key":
         yield "its SSH key is missing, is due, or has another owner or mode"
-    elif module in ("backup_repository", "certificate_timer", "host_metrics"):
-        yield f"the service of {module} is stopped, or its program or its settings differ"
     elif module == "kernel_settings":
         yield from (f"kernel: {step.replace('->', '→')}" for step in result["steps"])
     elif module == "package_hold":

@@ -217,7 +217,7 @@ def test_a_malformed_result_has_no_lines():
     ("module", "result", "expected"),
     [
         ("ssh_trust_key", {}, "its SSH key is missing"),
-        ("certificate_timer", {}, "the service of certificate_timer is stopped"),
+        ("certificate_timer", {"units": {"a.timer": ["start"]}}, "a.timer is not running"),
         ("kernel_settings", {"steps": ["a 0 -> 1"]}, "kernel: a 0 → 1"),
         ("package_hold", {"packages": ["kubelet"]}, "a system update could replace kubelet"),
         ("container_images", {"imported": ["a"]}, "containerd lacks 1 image"),
