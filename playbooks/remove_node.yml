@@ -82,7 +82,7 @@
       ansible.builtin.import_tasks: tasks/before_drain.yml
       vars: {__runs_hook: "{{ __node_name in __plan.drained_nodes }}"}
 
-    - name: Drain the node, and wait for its workloads
+    - name: Drain the node, and wait for its workloads (on {{ inventory_hostname }})
       quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         state: "{{ item }}"

@@ -1,5 +1,5 @@
 ---
-- name: Drain the node
+- name: Drain the node (on {{ __turn_hosts | default(ansible_play_batch) | join(', ') }})
   quorum.kube.internal.node_drain:
     name: "{{ __node_name }}"
     timeout_seconds: "{{ __topology.drain_timeout_seconds }}"

@@ -4,29 +4,32 @@
 
 - name: Prepare the drain
   ansible.builtin.import_tasks: before_drain.yml
-  vars: {__runs_hook: "{{ inventory_hostname == __turn.host }}"}
+  vars: {__runs_hook: "{{ inventory_hostname == __turn.host and __turn.drains }}"}
 
-# The kubelet of a control plane node uses its own API server, so every step can make the node NotReady for a moment.
-- name: Run one step on a drained node
+# A step without a drain has no hooks.
+- name: Run one step on a node
   when: inventory_hostname == __turn.host
+  vars:
+    # All control plane nodes are in the play of each turn. Worker nodes have a play for each batch.
+    __turn_hosts: "{{ [__turn.host] if __turn.host in __topology.control_plane else ansible_play_batch }}"
   block:
     - name: Drain the node
       ansible.builtin.import_tasks: drain.yml
       when: __turn.drains
 
-    - name: Upgrade {{ __turn.step | replace('_', ' ') ~ ' for ' ~ __hop.version }}
+    - name: Upgrade {{ __turn.step | replace('_', ' ') ~ ' for ' ~ __hop.version ~ ' (on ' ~ __turn_hosts | join(', ') ~ ')' }}
       quorum.kube.internal.kubeadm_upgrade:
         step: "{{ __turn.step }}"
 
   always:
     - name: Uncordon the node
       ansible.builtin.import_tasks: uncordon.yml
-      vars: {__was_drained: "{{ __turn.drains }}"}
+      when: __turn.drains
 
 - name: Run the hook after the uncordon
   ansible.builtin.include_tasks: hook.yml
   vars: {__hook: after_uncordon}
-  when: __topology.hooks | length > 0 and inventory_hostname == __turn.host
+  when: __topology.hooks | length > 0 and inventory_hostname == __turn.host and __turn.drains
 
 - name: Check the node
   ansible.builtin.import_tasks: effects.yml

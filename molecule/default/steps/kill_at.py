@@ -25,7 +25,7 @@ def main() -> int:
     for line in process.stdout or ():
         sys.stdout.write(line)
         if line.startswith("TASK ["):
-            name = line[len("TASK [") : line.rindex("]")]
+            name = line[len("TASK [") : line.rindex("]")].partition(" (on ")[0]
         elif line.startswith("changed: [") and name == target:
             os.kill(process.pid, signal.SIGSTOP)
             for pid in process_tree(process.pid):

@@ -122,7 +122,7 @@ a removal needs all hosts:
   error: it excludes hosts
   steps: ["m1, m2 - cluster_lock (one at a time)", "m2, m1 - cluster_lock absent (one at a time)"]
 
-an upgrade drains one node at a time:
+an upgrade drains one node at a time, and each node once:
   golden: upgrade
   run: upgrade -eetcd_backup_copy_dir=
   steps:
@@ -132,20 +132,11 @@ an upgrade drains one node at a time:
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
-    - m3 - node_drain drained m1
     - m1 - kubeadm_upgrade control_plane
-    - m3 - node_drain schedulable m1
-    - m3 - node_drain recovered m1
     - lock
-    - m3 - node_drain drained m2
     - m2 - kubeadm_upgrade control_plane
-    - m3 - node_drain schedulable m2
-    - m3 - node_drain recovered m2
     - lock
-    - m3 - node_drain drained m3
     - m3 - kubeadm_upgrade control_plane
-    - m3 - node_drain schedulable m3
-    - m3 - node_drain recovered m3
     - lock
     - m3 - node_drain drained m1
     - m1 - kubeadm_upgrade kubelet
@@ -211,7 +202,7 @@ an upgrade drains the only node once:
 a node returns after the rollback of its upgrade, and the next one does not change:
   run: upgrade -eetcd_backup_copy_dir=
   control_plane: 1
-  answers: {master-1 kubeadm_upgrade control_plane: fails}
+  answers: {master-1 kubeadm_upgrade kubelet: fails}
   error: an injected fault
   steps:
     - lock
@@ -220,8 +211,10 @@ a node returns after the rollback of its upgrade, and the next one does not chan
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
-    - m1 - node_drain drained m1
     - m1 - kubeadm_upgrade control_plane
+    - lock
+    - m1 - node_drain drained m1
+    - m1 - kubeadm_upgrade kubelet
     - m1 - node_drain schedulable m1
     - m1 - node_drain recovered m1
 
@@ -248,10 +241,7 @@ a repeated upgrade first uncordons its node, and then takes one minor version at
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
-    - m1 - node_drain drained m1
     - m1 - kubeadm_upgrade control_plane
-    - m1 - node_drain schedulable m1
-    - m1 - node_drain recovered m1
     - lock
     - m1 - node_drain drained m1
     - m1 - kubeadm_upgrade kubelet
@@ -265,10 +255,7 @@ a repeated upgrade first uncordons its node, and then takes one minor version at
     - m1 - node_drain recovered n1
     - m1 - kubeadm_upgrade preflight
     - lock
-    - m1 - node_drain drained m1
     - m1 - kubeadm_upgrade control_plane
-    - m1 - node_drain schedulable m1
-    - m1 - node_drain recovered m1
     - lock
     - m1 - node_drain drained m1
     - m1 - kubeadm_upgrade kubelet

@@ -10,10 +10,7 @@ an upgrade stops at the first node that has become worse:
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
-    - m3 - node_drain drained m1
     - m1 - kubeadm_upgrade control_plane
-    - m3 - node_drain schedulable m1
-    - m3 - node_drain recovered m1
 
 a maintenance stops at the first node that has become worse:
   run: maintenance --limit=master-2,node-1

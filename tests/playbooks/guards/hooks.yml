@@ -71,11 +71,20 @@ an upgrade stops at the first node whose last hook fails:
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
+    - lock
+    - m1 - kubeadm_upgrade control_plane
+    - lock
+    - lock
+    - m2 - kubeadm_upgrade control_plane
+    - lock
+    - lock
+    - m3 - kubeadm_upgrade control_plane
+    - lock
     - m1 - hook before_drain m1
     - m3 - node_drain annotated m1 before_uncordon
     - lock
     - m3 - node_drain drained m1
-    - m1 - kubeadm_upgrade control_plane
+    - m1 - kubeadm_upgrade kubelet
     - m1 - hook before_uncordon m1
     - m3 - node_drain annotated m1 after_uncordon
     - m3 - node_drain schedulable m1
@@ -95,9 +104,15 @@ an upgrade leaves a node cordoned if its hook fails:
     - m1 - Save and verify a snapshot
     - m1 - kubeadm_upgrade preflight
     - lock
+    - m1 - kubeadm_upgrade control_plane
+    - lock
+    - m2 - kubeadm_upgrade control_plane
+    - lock
+    - m3 - kubeadm_upgrade control_plane
+    - lock
     - m3 - node_drain annotated m1 before_uncordon
     - m3 - node_drain drained m1
-    - m1 - kubeadm_upgrade control_plane
+    - m1 - kubeadm_upgrade kubelet
     - m1 - hook before_uncordon m1
 
 a repeated upgrade stops at the hook that fails again:

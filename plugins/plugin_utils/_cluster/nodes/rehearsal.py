@@ -20,6 +20,7 @@ from ....module_utils._drain.modeling import predict
 from ....module_utils._drain.replacements import EXPECTED, DryRuns, losses
 from ....module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ....module_utils._kube.api.versions import known_version, parse_feature_gates
+from ....module_utils._kube.api.workloads import WorkloadKey
 from ....module_utils._kube.scheduling.cluster.pod import unready_reason
 from ....module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ....module_utils._kube.scheduling.results.scheduler import Scheduler
@@ -34,6 +35,7 @@ from ....module_utils._kube.scheduling.simulation.drains import (
 from ....module_utils._kube.scheduling.simulation.successors import Owners, Reason
 from ..._gate.checks.drains import drain_findings
 from ..inventory.batches import host_batches, single_hosts
+from ..inventory.findings import abbreviate
 
 Objects = Sequence[Mapping[str, Any]]
 
@@ -73,14 +75,35 @@ def _rollout(
     owners = Owners(scheduler.cluster)
     rehearse = partial(rehearse_drains, scheduler, owners=owners, spares_jobs=True)
     drains = rehearse(list(filter(None, batches)))
-    findings = _findings(scheduler, drains, dry_runs, force, returns=True)
+    others = [drain._replace(affected=[pod for pod in drain.affected if not _is_only_down(pod)]) for drain in drains]
+    findings, notes = _findings(scheduler, others, dry_runs, force, returns=True), list(_downtimes(drains))
     workers = {known[host] for host in known.keys() - single_hosts(topology)}
     if len(workers) < 2:
-        return Rehearsal(findings)
+        return Rehearsal(findings, notes)
     single = drains if len(drains) == len(known) else rehearse(in_batches([*known.values()], 1))
     of_workers = [drain for drain in single if drain.nodes[0] in workers]
     largest = largest_safe_batch(scheduler, of_workers, owners=owners, spares_jobs=True)
-    return Rehearsal(findings, [f"largest safe kube_batch: {largest} of {plural(len(workers), 'worker node')}"])
+    return Rehearsal(findings, [*notes, f"largest safe kube_batch: {largest} of {plural(len(workers), 'worker node')}"])
+
+
+def _is_only_down(pod: AffectedPod) -> bool:
+    """Return whether a pod fits on no other node, and returns with its own."""
+    return pod.outcome is Outcome.WAITS and pod.reason in (Reason.SUCCESSOR, Reason.UNSCHEDULABLE)
+
+
+def _downtimes(drains: Sequence[Drain]) -> Iterator[str]:
+    """Yield one line for the pods of a workload that are down during a turn. `kubectl gate --drain` has the details."""
+    for drain in drains:
+        by_workload: dict[WorkloadKey, list[AffectedPod]] = {}
+        for pod in filter(_is_only_down, drain.affected):
+            by_workload.setdefault(pod.workload, []).append(pod)
+        for (kind, namespace, name), pods in by_workload.items():
+            names = list(dict.fromkeys(pod.name for pod in pods))
+            down = f"{names[0]} is" if len(names) == 1 else f"{len(names)} pods are"
+            cause = "no other node has the volume" if all(pod.volumes for pod in pods) else "no other node fits"
+            # A tenant writes owner references, and no validation limits their characters.
+            workload = f"{excerpt(kind, 63)} {namespace}/{excerpt(name, 253)}"
+            yield f"{workload}: {down} down during the drain of {abbreviate(drain.nodes)}, because {cause}"
 
 
 def rehearse_removal(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -65,8 +66,11 @@ def changed_hosts(result: Any) -> list[str]:
 
 
 def change_name(result: Any) -> str:
-    """Return the name of the task. For a step of a plan, its description replaces that, and the role's name stays."""
-    name, item = str(result.task.get_name()), result.result.get("item")
+    """Return the name of the task. For a step of a plan, its description replaces that, and the role's name stays.
+
+    A name can end with its hosts, as in `(on node-1)`. The summary has a column for these.
+    """
+    name, item = re.sub(r" \(on [^()]*\)$", "", str(result.task.get_name())), result.result.get("item")
     is_from_loop = result.task.loop and result.task.loop_control.loop_var == "item"  # Otherwise the host has sent it.
     if is_from_loop and isinstance(item, Mapping) and "description" in item:
         return name.removesuffix(result.task.name) + str(item["description"])

@@ -196,7 +196,7 @@ def _rehearse(context: UpgradeContext, hops: list[Hop]) -> Rehearsal:
     if not context.of_kind("Node"):
         return Rehearsal()
     names = context.node_names
-    nodes = {host: names[host] for hop in hops for host in hop.hosts}
+    nodes = {host: names[host] for hop in hops for host in hop.kubelets + hop.workers}
     # A worker node could forge them.
     sent = (context.nodes[host].dry_runs for host in context.topology["control_plane"])
     dry_runs = DryRuns.from_json(next(filter(None, sent), ""))

@@ -58,11 +58,8 @@ class Hop(NamedTuple):
         )
         # An interrupted run may have ended before the add-ons of the version that the control plane runs.
         is_running = any(self.version in context.static_pod_versions(host) for host in control_plane)
-        turns = []
-        for step, hosts in steps:
-            # The pods of the only node have nowhere to go, and they keep running while the control plane restarts.
-            drains = step == "kubelet" or not _has_one_node(context)
-            turns += [{"step": step, "host": host, "drains": drains} for host in hosts]
+        # Pods keep running while the static pods of their node restart. Only a new kubelet needs a drain.
+        turns = [{"step": step, "host": host, "drains": step == "kubelet"} for step, hosts in steps for host in hosts]
         return {
             "version": str(self.version),
             "etcd_tag": self.etcd_patch and f"{self.etcd_patch}-0",
@@ -166,7 +163,7 @@ def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
         lines.append("the only node is drained once for each version, and its pods are down until its kubelet is back")
     else:
         batch = context.topology["batch"]
-        lines.append(f"control plane nodes are drained one at a time, worker nodes in batches of {batch}")
+        lines.append(f"each version drains control plane nodes one at a time, and worker nodes in batches of {batch}")
     if addons := " and ".join(part for part in (COREDNS, KUBE_PROXY) if part in context.topology["unmanaged"]):
         lines.append(f"kubeadm also upgrades the unmanaged {addons}, and resets edits of their pod templates")
     return "\n".join(lines)

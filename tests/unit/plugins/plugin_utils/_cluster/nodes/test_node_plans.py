@@ -234,9 +234,7 @@ def test_a_pod_without_room_elsewhere_waits_in_maintenance_and_prevents_a_remova
 
     lines = plan_maintenance(parsed({}, {}), results, {"n1": REBOOT}).lines
 
-    assert [f"warning: ReplicaSet default/big: draining n1 leaves big-a Pending until the uncordon: {NO_ROOM}"] == [
-        line.partition(" preemption")[0] for line in lines[1:]
-    ]
+    assert ["ReplicaSet default/big: big-a is down during the drain of n1, because no other node fits"] == lines[1:]
     assert [f"ReplicaSet default/big: draining n1 leaves big-a Pending for good: {NO_ROOM}"] == [
         line.partition(" preemption")[0] for line in problems(removal, "n1", results)
     ]

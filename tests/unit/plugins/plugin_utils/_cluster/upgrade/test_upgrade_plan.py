@@ -67,12 +67,12 @@ def turns(context):
     return ["{step} {host}".format(**turn) for turn in check_upgrade(context)[0][0].as_dict(context)["turns"]]
 
 
-@pytest.mark.parametrize(("nodes", "expected"), [(1, ["kubelet"]), (2, ["control_plane", "kubelet"])])
-def test_the_only_node_is_drained_only_for_its_kubelet(nodes, expected):
+@pytest.mark.parametrize("nodes", [1, 2])
+def test_a_control_plane_node_is_drained_only_for_its_kubelet(nodes):
     context = cluster()
     hop = check_upgrade(context)[0][0].as_dict(context._replace(objects=context.objects[:nodes]))
 
-    assert expected == [turn["step"] for turn in hop["turns"] if turn["host"] == "m1" and turn["drains"]]
+    assert ["kubelet"] == [turn["step"] for turn in hop["turns"] if turn["host"] == "m1" and turn["drains"]]
 
 
 def kubeadm_config(**fields):
@@ -266,7 +266,7 @@ def test_O8_a_budget_that_blocks_a_drain_is_named(force, severity):
     assert [expected] == found(cluster("1.33.9", objects=objects, kube_drain_force=force))
 
 
-def test_a_pod_that_waits_for_its_node_is_a_warning():
+def test_a_pod_that_waits_for_its_node_gets_one_line():
     owner = {"kind": "StatefulSet", "name": "db", "controller": True}
     own_node = {"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]}
     spec = {
@@ -277,10 +277,11 @@ def test_a_pod_that_waits_for_its_node_is_a_warning():
 
     dummy, findings, notes = check_upgrade(cluster("1.33.9", objects=[pod]))
 
-    assert [("warning", "StatefulSet default/db", "draining n2 leaves db-0 Pending until the uncordon")] == [
-        (each.severity, each.variable, each.found.partition(":")[0]) for each in findings
-    ]
-    assert ["largest safe kube_batch: 3 of 3 worker nodes"] == notes
+    assert [] == findings
+    assert [
+        "StatefulSet default/db: db-0 is down during the drain of n2, because no other node fits",
+        "largest safe kube_batch: 3 of 3 worker nodes",
+    ] == notes
 
 
 def test_the_gate_reports_only_what_the_upgrade_breaks():
