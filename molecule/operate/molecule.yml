@@ -19,6 +19,7 @@ scenario:
     - prepare
     - converge
     - side_effect add_node.yml
+    - side_effect interrupt.yml
     - side_effect upgrade.yml
     - verify
     - side_effect why.yml

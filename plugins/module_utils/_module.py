@@ -17,6 +17,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ._base.data import Params, Result
 from ._base.host.execution import execute, printable
+from ._base.host.waits import PROGRESS, Progress
 from ._base.log_text import escaped
 from ._linux.host import Host
 
@@ -42,6 +43,7 @@ def run(
     if secrets:
         module.no_log_values |= secrets(module.params)
     host = _host(module, lambda text: module.warn(escaped(text)), check_mode=module.check_mode, diff_mode=module._diff)
+    host.progress = Progress.from_json(os.environ.get(PROGRESS, ""))
     result = execute(work, host, module.params)
     for warning in result.pop("warnings", ()):
         host.warn(warning)

@@ -141,7 +141,7 @@ def test_a_drain_that_is_forced_for_the_tenant_ends_and_spares_the_others(plane,
 
     for metadata in (
         {"finalizers": ["example.com/never"]},
-        owned("DaemonSet", name="a/b"),  # kubectl drain ends at once
+        owned("DaemonSet", name="a/b"),
         owned("ReplicaSet", uid="x" * 140_000),  # too long for an argument
         owned(TEXT, name=TEXT),
     ):

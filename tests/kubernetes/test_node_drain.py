@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -17,10 +17,11 @@ from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
 from ansible_collections.quorum.kube.plugins.plugin_utils._cluster.nodes.rehearsal import rehearse_removal
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeClock, FakeHost
 
 BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
 PODS = "/api/v1/namespaces/default/pods"
+JOBS = "/apis/batch/v1/namespaces/default/jobs"
 SETS = "/apis/apps/v1/namespaces/default/replicasets"
 MERGE = "application/merge-patch+json"
 
@@ -82,7 +83,7 @@ def plane(binaries: Binaries) -> Iterator[ControlPlane]:
 
 @pytest.fixture
 def cluster(plane: ControlPlane, tmp_path: Path) -> Cluster:
-    for path in (BUDGETS, SETS, PODS, "/api/v1/nodes"):
+    for path in (BUDGETS, f"{JOBS}?propagationPolicy=Background", SETS, PODS, "/api/v1/nodes"):
         must(plane.client.request("DELETE", path))
     return Cluster(plane, tmp_path)
 
@@ -154,6 +155,55 @@ def test_a_timeout_names_the_budget_and_lifts_the_cordon(cluster: Cluster) -> No
     assert ({"unschedulable": True}, ["b"]) == cluster.state()
 
 
+def run_until_ctrl_c(cluster: Cluster, end_the_wait: Callable[[], object]) -> None:
+    """While the module waits on its host, the run ends, the operator uncordons the node, and the obstacle goes."""
+
+    def sleep(_seconds: float) -> None:
+        must(cluster.request("PATCH", "/api/v1/nodes/n1", {"spec": {"unschedulable": None}}, MERGE))
+        end_the_wait()
+        cluster.host.clock, cluster.host.on_return = FakeClock(), interrupt
+
+    def interrupt() -> None:
+        cluster.host.on_return = lambda: None
+        raise KeyboardInterrupt
+
+    cluster.host.clock.sleep = sleep
+    with pytest.raises(KeyboardInterrupt):
+        cluster.run()
+
+
+def test_a_node_stays_as_it_is_if_its_job_ends_after_ctrl_c(cluster: Cluster) -> None:
+    template = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "i"}]}}
+    job = {"metadata": {"name": "db"}, "spec": {"backoffLimit": 0, "template": template}}
+    cluster.add_pod("a")
+    cluster.uid = must(cluster.request("POST", JOBS, job))["metadata"]["uid"]
+    cluster.add_pod("report", owner="Job", api="batch/v1")
+    finished = {"status": {"phase": "Succeeded"}}
+
+    run_until_ctrl_c(cluster, lambda: must(cluster.request("PATCH", f"{PODS}/report/status", finished, MERGE)))
+
+    assert cluster.host.shown[0].startswith(
+        "waiting up to 60 s for the Jobs on n1 to finish:\n  Job default/db: its pod report still runs on n1"
+    )
+    assert ({}, ["a", "report"]) == cluster.state()
+    assert {"changed": True, "pods": ["default/a", "default/report"]} == cluster.run()
+    assert ({"unschedulable": True}, []) == cluster.state()
+
+
+def test_a_pod_stays_if_its_budget_allows_the_eviction_after_ctrl_c(cluster: Cluster) -> None:
+    cluster.add_pod("a")
+    cluster.add_pod("b", "n2", ready=False)
+    cluster.add_budget("db", healthy=1)
+
+    run_until_ctrl_c(cluster, lambda: must(cluster.request("DELETE", f"{BUDGETS}/db")))
+
+    assert [
+        "waiting up to 60 s for the pods to leave n1:",
+        "  pod default/a: the PodDisruptionBudget db requires 1 of 2 pods, with 1 healthy",
+    ] == cluster.host.shown[0].splitlines()
+    assert ({}, ["a", "b"]) == cluster.state()
+
+
 @pytest.fixture
 def operated(cluster: Cluster) -> Cluster:
     """A pod of a custom resource, with a budget that allows no eviction."""
@@ -185,6 +235,7 @@ def test_the_rehearsal_only_warns_about_the_budget_of_an_operator(operated: Clus
 
 @pytest.mark.parametrize("force", [False, True])
 def test_a_drain_waits_until_the_operator_lifts_its_budget(operated: Cluster, force: bool) -> None:
+    operated.host.clock = time
     with ThreadPoolExecutor() as pool:
         protected_pods = pool.submit(operate, operated)
         result = operated.run(force=force)

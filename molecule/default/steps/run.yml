@@ -1,11 +1,13 @@
 ---
 # Runs ansible-playbook with `arguments` on the scenario's inventory, and registers `ran`. To follow it, read lab_dir/playbooks.log.
 # With `rejected`, the run must fail, and its output must match that pattern. With `kill_at`, it is killed when that task changes a host.
+# With `interrupt_at`, it gets Ctrl-C after a line with that text.
 - name: "Run the playbook: {{ arguments | first | basename }}"
   ansible.builtin.command:
-    argv: "{{ (killer if kill_at is defined else []) + playbook_command + arguments }}"
+    argv: "{{ (killer if kill_at is defined else interrupter if interrupt_at is defined else []) + playbook_command + arguments }}"
   vars:
     killer: ["{{ ansible_playbook_python }}", "{{ lab_root }}/molecule/default/steps/kill_at.py", "{{ kill_at }}"]
+    interrupter: ["{{ ansible_playbook_python }}", "{{ lab_root }}/molecule/default/steps/interrupt_at.py", "{{ interrupt_at }}"]
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"

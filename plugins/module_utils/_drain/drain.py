@@ -38,6 +38,11 @@ def is_held_by_finalizers(pod: Object) -> bool:
     return bool(pod["metadata"].get("finalizers")) and pod["metadata"].get("deletionGracePeriodSeconds") == 0
 
 
+def pod_name(pod: Object) -> str:
+    """Return `namespace/name`."""
+    return "{namespace}/{name}".format(**pod["metadata"])
+
+
 def pods_to_evict(pods: Sequence[Object]) -> list[Object]:
     """Return the pods that a drain removes: all except static pods and those of DaemonSets."""
     return [pod for pod in pods if controller_kind(pod) not in ("DaemonSet", "Node")]

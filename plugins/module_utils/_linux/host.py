@@ -17,7 +17,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import IO, Any, NamedTuple, Optional, Protocol, TypeVar
 
+from .._base.data import Result
 from .._base.host.timeouts import duration, scaled
+from .._base.host.waits import Progress, Waiting
 
 Value = TypeVar("Value")
 
@@ -26,6 +28,7 @@ TIMED_OUT = 124
 NOT_FOUND = 127
 TEMP_PREFIX = ".quorum-kube-"
 SEARCH_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
+_ROUND_SECONDS = 5  # how long one start of a module waits before a step
 _MAX_TIMEOUT = 24 * 86400  # poll(2) takes milliseconds in 31 bits, and subprocess raises OverflowError beyond that.
 
 
@@ -71,6 +74,7 @@ class Host:
         warn: Adds a warning to the result of the task.
         tmpdir: Returns a private directory that is deleted when the module exits.
         atomic_move: Ansible's rename, which preserves the owner, mode and SELinux context of the destination.
+        progress: What the earlier starts of the module have left. It is None where no controller starts it again.
         root: The prefix of all paths, including those of binaries. Only tests set it.
     """
 
@@ -86,6 +90,7 @@ class Host:
         atomic_move: Callable[..., None],
         check_mode: bool = False,
         diff_mode: bool = False,
+        progress: Optional[Progress] = None,
         clock: Clock = time,
         root: str = "",
     ) -> None:
@@ -94,6 +99,7 @@ class Host:
         self.atomic_move = atomic_move
         self.check_mode = check_mode
         self.diff_mode = diff_mode
+        self.progress = progress
         self.clock = clock
         self.root = root
 
@@ -225,6 +231,34 @@ class Host:
         while not until(value := read()) and self.clock.monotonic() < deadline:
             self.clock.sleep(interval)
         return value
+
+    def wait_before_step(
+        self,
+        subject: str,
+        attempt: Callable[[], list[str]],
+        timeout: float,
+        *,
+        interval: float,
+        watch: Optional[Callable[[], list[str]]] = None,
+        result: Optional[Result] = None,
+        memory: Sequence[str] = (),
+    ) -> list[str]:
+        """Wait for something outside the run, until `attempt` returns no obstacles. Return those at the timeout.
+
+        The caller goes on only if this start has not waited. Otherwise Waiting ends the module, with `result` and
+        `memory`, and the controller starts it again. So all that the module does before must be repeatable.
+        If `attempt` can change something, `watch` must return the obstacles without that.
+        """
+        if self.progress is None:
+            return self.poll(attempt, lambda found: not found, timeout, interval)
+        heading = f"waiting up to {duration(timeout)} for {subject}"
+        obstacles = attempt()
+        if not obstacles or self.progress.waited.get(heading, 0) >= scaled(timeout):
+            return obstacles
+        if heading in self.progress.waited:  # The first start returns at once, so that the operator sees the wait.
+            self.clock.sleep(interval)
+            obstacles = self.poll(watch or attempt, lambda found: not found, _ROUND_SECONDS - interval, interval)
+        raise Waiting(heading, obstacles, result, memory)
 
     def _resolve(self, argv: Sequence[str]) -> list[str]:
         binary = self.which(argv[0])

@@ -14,6 +14,7 @@ description:
   - If a custom resource owns a pod or its budget directly, its operator gets the whole timeout to lift the budget.
   - Also fails before any change if a dry run shows that the API server would reject the replacement of a ready pod.
   - Starts only if the workloads of earlier drains have recovered.
+  - Shows the Jobs, budgets and workloads that it waits for. If the run ends during a wait, no further pod is evicted.
   - If the drain times out, uncordons the node and names the remaining pods and their PodDisruptionBudgets.
   - Marks its cordon with the annotation C(quorum.kube/cordoned), and never lifts any other cordon.
   - Static pods and the pods of DaemonSets stay. Evicted pods lose their C(emptyDir) volumes.
@@ -65,6 +66,7 @@ pods: {type: list, elements: str, returned: with O(state=drained), description: 
 from ...module_utils._base.data import Params, Result
 from ...module_utils._drain.force import parse_force
 from ...module_utils._drain.host.node import Node
+from ...module_utils._drain.host.steps import drain
 from ...module_utils._linux.host import Host
 from ...module_utils._module import run
 
@@ -95,8 +97,7 @@ def work(host: Host, params: Params) -> Result:
         return {"changed": node.set_out_of_service()}
     if params["state"] == "absent":
         return {"changed": node.delete()}
-    changed, pods = node.drain(timeout, force=parse_force(params["force"]))
-    return {"changed": changed, "pods": pods}
+    return drain(node, timeout, parse_force(params["force"]))
 
 
 def main() -> None:

@@ -66,7 +66,8 @@ ARGUMENT_SPEC = {
 
 
 def work(host: Host, params: Params) -> Result:
-    manager, record = PackageManager(host, Downloads.from_option(params["downloads"])), params["record"]
+    manager = PackageManager(host, Downloads.from_option(params["downloads"]), begins_step=True)
+    record = params["record"]
     if params["state"] == "present":
         names = manager.missing(params["names"])
         if names and not host.check_mode:

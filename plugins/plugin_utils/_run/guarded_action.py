@@ -5,15 +5,21 @@
 
 from __future__ import annotations
 
+import json
+import multiprocessing
+import os
+import time
 from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._base.host.waits import PROGRESS, Progress, run_to_end
 from .._cluster.identity import Expected, as_line, parse_identity
 from .._cluster.inventory.findings import ERROR, downgrade_ignored
 from .._values.plain import plain
 from .limit import parse_limit
+from .output import show
 
 _IDENTITY = "quorum.kube.internal.cluster_identity"
 # Ansible adds this fact, and never accepts it from a module. Without it, each task would search for Python again.
@@ -22,7 +28,10 @@ _RESERVED_KEYS = ("ansible_index_var", "ansible_loop", "ansible_loop_var", "ansi
 
 
 class GuardedAction(ActionBase):
-    """Runs a module only on a host that `--limit` and the cluster's identity allow, and lets it set no variable."""
+    """Runs a module only on a host that `--limit` and the cluster's identity allow, and lets it set no variable.
+
+    It also starts a module again that has returned during a wait.
+    """
 
     def _execute_module(
         self,
@@ -45,10 +54,21 @@ class GuardedAction(ActionBase):
             if error := _identity_error(host, plain(identity), plain(variables["__run"]), variables["groups"]):
                 return {"failed": True, "msg": error}
 
-        result = super()._execute_module(
-            module_name=module_name, module_args=module_args, task_vars=task_vars, **others
-        )
-        return self._without_variables(result)
+        def start(progress: Progress) -> Mapping[str, Any]:
+            if _run_has_ended():
+                return {"failed": True, "msg": "ansible-playbook has ended"}
+            environment = self._task.environment
+            if progress.waited:
+                self._task.environment = [*(environment or ()), {PROGRESS: json.dumps(progress)}]
+            try:
+                return execute(module_name=module_name, module_args=module_args, task_vars=task_vars, **others)
+            finally:
+                self._task.environment = environment
+
+        execute = super()._execute_module
+        # One host can run a step for all the others, delegated to each in turn.
+        label = host if self._task.run_once or self._task.loop else variables.get("inventory_hostname")
+        return self._without_variables(run_to_end(start, time.monotonic, lambda text: show(f"{label}: {text}")))
 
     def _without_variables(self, result: Mapping[str, Any]) -> dict[str, Any]:
         """Return the result without the keys from which Ansible would set variables."""
@@ -61,6 +81,12 @@ class GuardedAction(ActionBase):
         if isinstance(facts, Mapping) and _INTERPRETER in facts and not self._task.run_once:
             cleaned["ansible_facts"] = {_INTERPRETER: facts[_INTERPRETER]}
         return cleaned
+
+
+def _run_has_ended() -> bool:
+    """Return whether this worker has outlived ansible-playbook, as it does after SIGKILL or a closed terminal."""
+    parent = multiprocessing.parent_process()
+    return parent is not None and parent.pid != os.getppid()
 
 
 def _identity_error(host: str, result: Mapping[str, Any], run: Mapping[str, Any], groups: Mapping[str, Any]) -> str:

@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.quorum.kube.plugins.module_utils._base.host.execution import execute
+from ansible_collections.quorum.kube.plugins.module_utils._base.host.waits import Progress, run_to_end
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 
 
@@ -42,6 +43,8 @@ class FakeHost(Host):
 
     def __init__(self, root: Path) -> None:
         self.warnings: list[str] = []
+        self.shown: list[str] = []  # what the operator sees of the waits
+        self.on_return = lambda: None  # runs when the module has returned during a wait
         super().__init__(
             warn=self.warnings.append,
             tmpdir=lambda: "/tmp",
@@ -81,4 +84,14 @@ class FakeHost(Host):
         if validation.error_messages:
             return {"failed": True, "msg": validation.error_messages[0]}
         self.check_mode = check_mode
-        return json.loads(json.dumps(execute(module.work, self, validation.validated_parameters)))
+
+        def start(progress: Progress) -> dict[str, Any]:
+            if progress.waited:
+                self.on_return()
+            self.progress = Progress.from_json(json.dumps(progress))
+            try:
+                return json.loads(json.dumps(execute(module.work, self, validation.validated_parameters)))
+            finally:
+                self.progress = None
+
+        return run_to_end(start, self.clock.monotonic, self.shown.append)

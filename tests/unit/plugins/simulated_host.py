@@ -195,10 +195,23 @@ class SimulatedHost(FakeHost):
 
     def poll(self, read, until, timeout, interval):
         """Record a wait. One that lasts until its timeout reads only a few times, which saves CPU time."""
+        with self._recorded_wait(timeout):
+            return super().poll(read, until, timeout, max(interval, timeout / 6))
+
+    def wait_before_step(self, subject, attempt, timeout, *, interval, **options):
+        """Record it like any other wait, in each start of the module."""
+        with self._recorded_wait(timeout):
+            return super().wait_before_step(subject, attempt, timeout, interval=max(interval, timeout / 6), **options)
+
+    @contextmanager
+    def _recorded_wait(self, timeout: float) -> Iterator[None]:
+        if self._waits:  # a part of another one
+            yield
+            return
         position, reads = len(self.events), set()
         self._waits.append(reads)
         try:
-            return super().poll(read, until, timeout, max(interval, timeout / 6))
+            yield
         finally:
             self._waits.pop()
             wait = f"wait {timeout:g} s: {', '.join(sorted(reads))}".removesuffix(": ")

@@ -12,15 +12,18 @@ from typing import Any, TypeVar
 from ..data import Params, Result
 from ..errors import InputError, RefusalError
 from ..log_text import escaped, without_commands
+from .waits import Waiting
 
 AnyHost = TypeVar("AnyHost")
 
 
 def execute(work: Callable[[AnyHost, Params], Result], host: AnyHost, params: Params) -> dict[str, Any]:
-    """Return the result of `work`. Convert InputError and OSError to a failed result."""
+    """Return the result of `work`. Convert InputError and OSError to a failed result, and Waiting to its own."""
     umask = os.umask(0o022)  # With that of a hardened login, services could not read their files.
     try:
         result = work(host, params)
+    except Waiting as wait:
+        return wait.result
     except InputError as error:
         failure = {"failed": True, "msg": str(error), "problems": [problem._asdict() for problem in error.problems]}
         return {**failure, "refuses": True} if isinstance(error, RefusalError) else failure

@@ -52,7 +52,21 @@ _TIMEOUT_SECONDS = 2.0
 @contextmanager
 def host_lock(host: Host) -> Iterator[None]:
     """Wait until no other run uses kubeadm on this host, and lock others out. Raise InputError after LOCK_SECONDS."""
-    file = host.poll(lambda: _try_lock(host.path(LOCK)), bool, LOCK_SECONDS, interval=0.2)
+    attempts: list[Optional[IO[bytes]]] = []
+
+    def take() -> list[str]:
+        attempts.append(_try_lock(host.path(LOCK)))
+        return [] if attempts[-1] else [f"{LOCK} is locked"]
+
+    def watch() -> list[str]:
+        obstacles = take()
+        if taken := attempts[-1]:
+            taken.close()
+        return obstacles
+
+    subject = "the certificate timer, or the last step of another run"
+    host.wait_before_step(subject, take, LOCK_SECONDS, interval=0.2, watch=watch)
+    file = attempts[-1]
     if not file:
         expected = "no other run on this host; find the process with lslocks"
         raise InputError([Problem(LOCK, f"still locked after {duration(LOCK_SECONDS)}", expected)])

@@ -42,9 +42,22 @@ def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3
 def wait_for(host: Host, place: str, expected: str, error: Callable[[], str], interval: float = 0.5) -> None:
     """Call `error` until it returns "". Raise InputError with its last text after WAIT_SECONDS."""
     if found := host.poll(error, lambda text: not text, WAIT_SECONDS, interval=interval):
-        raise InputError(
-            [Problem(place, found, f"{expected} within {duration(WAIT_SECONDS)}; fix that and repeat the run")]
-        )
+        raise _timeout_error(place, found, expected)
+
+
+def require_before_step(host: Host, place: str, expected: str, error: Callable[[], str]) -> None:
+    """Like `wait_for`, where a disruptive step follows. See `Host.wait_before_step`."""
+
+    def errors() -> list[str]:
+        return [text] if (text := error()) else []
+
+    if found := host.wait_before_step(f"{place} (expected {expected})", errors, WAIT_SECONDS, interval=0.5):
+        raise _timeout_error(place, found[0], expected)
+
+
+def _timeout_error(place: str, found: str, expected: str) -> InputError:
+    advice = f"{expected} within {duration(WAIT_SECONDS)}; fix that and repeat the run"
+    return InputError([Problem(place, found, advice)])
 
 
 def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Callable[[str], str]) -> None:

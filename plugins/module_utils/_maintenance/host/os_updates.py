@@ -31,7 +31,7 @@ def work(host: Host, params: Params) -> Result:
     state, packages = params["state"], []
     install = state == "installed" and not host.check_mode
     if state != "ignored":
-        manager = PackageManager(host, Downloads.from_option(params["downloads"]))
+        manager = PackageManager(host, Downloads.from_option(params["downloads"]), begins_step=True)
         kept = [name for part in params["unmanaged"] for name in _PACKAGES.get(part, ())]
         packages = (apt if manager.is_apt else dnf)(manager, params["held"], kept, install)
     changed = state == "installed" and bool(packages)

@@ -71,4 +71,4 @@ def wait_for_another_server(host: Host, api_servers: Hosts) -> None:
         errors = [control_plane.api_error(host, other, port, "kubernetes") for other in others]
         return "; ".join(errors) if all(errors) else ""
 
-    control_plane.wait_for(host, "the other API servers", "one that is ready", error)
+    control_plane.require_before_step(host, "the other API servers", "one that is ready", error)

@@ -10,7 +10,6 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from fnmatch import fnmatchcase
-from functools import partial
 
 from ..._base.errors import InputError, Problem
 from ..._base.host.timeouts import duration, scaled
@@ -47,7 +46,7 @@ def uses_apt(host: Host) -> bool:
     return host.which("apt-get") is not None
 
 
-def wait_for_cloud_init(host: Host) -> str:
+def wait_for_cloud_init(host: Host, *, begins_step: bool = False) -> str:
     """Wait until cloud-init has finished. Return what it still does after BUSY_SECONDS, or "".
 
     `cloud-init status --wait` never returns if cloud-init is installed but has not started in this boot.
@@ -57,18 +56,27 @@ def wait_for_cloud_init(host: Host) -> str:
         jobs = host.run(["systemctl", "list-jobs", "--no-legend", "cloud-*.service"]).stdout
         return re.findall(r"(cloud-(?:config|final|init-local|init-network|init)\.service) +start", jobs)
 
-    busy = host.poll(units, lambda names: not names, BUSY_SECONDS, interval=1) if host.exists("/etc/cloud") else []
+    if not host.exists("/etc/cloud"):
+        return ""
+    if begins_step:
+        busy = host.wait_before_step("cloud-init", units, BUSY_SECONDS, interval=1)
+    else:
+        busy = host.poll(units, lambda names: not names, BUSY_SECONDS, interval=1)
     return f"{busy[0]} has not finished after {duration(BUSY_SECONDS)}" if busy else ""
 
 
 class PackageManager:
-    """apt or dnf with the proxy. Each command waits for cloud-init and for the lock."""
+    """apt or dnf with the proxy. Each command waits for cloud-init and for the lock.
 
-    def __init__(self, host: Host, downloads: Downloads) -> None:
+    With `begins_step`, the module has changed nothing before the first command, and returns during its waits.
+    """
+
+    def __init__(self, host: Host, downloads: Downloads, *, begins_step: bool = False) -> None:
+        self._begins_step = begins_step
         self.host, self.is_apt, self._downloads = host, uses_apt(host), downloads
         # needrestart would restart services, such as etcd, on all hosts at once.
         self._env = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_SUSPEND": "1", **downloads.environment()}
-        if error := wait_for_cloud_init(host):
+        if error := wait_for_cloud_init(host, begins_step=begins_step):
             raise InputError([Problem("cloud-init", error, "a finished boot; see cloud-init status --long")])
 
     def run(self, *args: str, cwd: str = "") -> CommandResult:
@@ -77,12 +85,25 @@ class PackageManager:
 
     def unlocked(self, argv: Sequence[str], cwd: str = "") -> CommandResult:
         """Run a command until it gets the lock. Raise InputError if another process keeps it for BUSY_SECONDS."""
-        attempt = partial(self.host.run, argv, env=self._env, cwd=cwd)
-        result = self.host.poll(attempt, lambda last: not _LOCKED.search(last.error), BUSY_SECONDS, interval=2)
-        if _LOCKED.search(result.error):
-            found = f"still locked after {duration(BUSY_SECONDS)}: {result.error.splitlines()[0]}"
+        results: list[CommandResult] = []
+
+        def obstacles() -> list[str]:
+            error = results[-1].error
+            return error.splitlines()[:1] if _LOCKED.search(error) else []
+
+        def attempt() -> list[str]:
+            results.append(self.host.run(argv, env=self._env, cwd=cwd))
+            return obstacles()
+
+        if self._begins_step:
+            self.host.wait_before_step("another package manager", attempt, BUSY_SECONDS, interval=2, watch=obstacles)
+            self._begins_step = False
+        else:
+            self.host.poll(attempt, lambda found: not found, BUSY_SECONDS, interval=2)
+        if lines := obstacles():
+            found = f"still locked after {duration(BUSY_SECONDS)}: {lines[0]}"
             raise InputError([Problem("package manager", found, "no other process; wait for it, and repeat the run")])
-        return result
+        return results[-1]
 
     def output(self, *args: str, accepted: int = 0) -> str:
         """Return the output of apt-get or dnf. Raise InputError unless its exit code is 0 or `accepted`."""

@@ -10,6 +10,7 @@ from functools import partial
 
 from ..._base.data import Params, Result
 from ..._base.errors import InputError
+from ..._base.host.waits import Waiting
 from ..._base.log_text import excerpt, one_line
 from ..._drain.modeling import predict
 from ..._drain.snapshot import RESOURCES
@@ -27,30 +28,31 @@ from ..steps import Plan, make_plan, selected_workloads
 from .cordons import lift_cordons
 from .moves import carry_out, try_replacement
 
-ROUND_SECONDS = 300
-"""After this time no further step starts, so that the playbook can renew the lock."""
+ROUND_SECONDS = 150
+"""After this time, not counting the first step, no further step starts, so that the playbook can renew the lock."""
+_HEADING = "rebalance has finished a step"
 
 
 def work(host: Host, params: Params) -> Result:
-    """Return the plan in check mode, and otherwise what was done."""
-    marked, deadline = lift_cordons(host), host.clock.monotonic() + ROUND_SECONDS
+    """Return the plan in check mode, and otherwise what was done. Each start of the module carries out one step."""
+    marked, began = lift_cordons(host), host.clock.monotonic()
     lifted = [name for name, was_cordoned in marked.items() if was_cordoned]
     done = [f"{'uncordon' if name in lifted else 'only unmark'} {name} after an interrupted run" for name in marked]
     try:
-        while True:
-            running = _read_cluster(host, lifted)
-            plan = _plan(host, running, params)
-            if host.check_mode:
-                return _result([*done, *(line for step in plan.steps for line in step.lines)], plan.unsolved)
-            if not plan.steps:
-                return _result(done, plan.unsolved)
-            carry_out(host, running, plan.steps[0], params["timeout_seconds"], done)
-            if host.clock.monotonic() > deadline:
-                return {**_result(done, ()), "finished": False}
-            lifted = []
+        running = _read_cluster(host, lifted)
+        plan = _plan(host, running, params)
+        if host.check_mode:
+            return _result([*done, *(line for step in plan.steps for line in step.lines)], plan.unsolved)
+        if not plan.steps:
+            return _result(done, plan.unsolved)
+        carry_out(host, running, plan.steps[0], params["timeout_seconds"], done)
     except (InputError, OSError) as error:
         cause = str(error.strerror or error) if isinstance(error, OSError) else str(error)
         return {"failed": True, "changed": bool(done), "msg": "\n".join(map(one_line, [*done, *cause.splitlines()]))}
+    earlier = host.progress.waited.get(_HEADING, 0) if host.progress else 0
+    if earlier + host.clock.monotonic() - began > ROUND_SECONDS:
+        return {**_result(done, ()), "finished": False}
+    raise Waiting(_HEADING, done, {"changed": True, "steps": done})
 
 
 def _result(steps: Sequence[str], unsolved: Sequence[str]) -> dict[str, object]:

@@ -231,4 +231,4 @@ def wait_for_other_servers(host: Host, api_servers: Sequence[Mapping[str, str]])
 
     # To restart an API server that is out of service costs nothing, and may repair it.
     if not control_plane.api_error(host, *local, "kubernetes"):
-        control_plane.wait_for(host, "the other API servers", "that all are ready", errors)
+        control_plane.require_before_step(host, "the other API servers", "that all are ready", errors)

@@ -32,9 +32,11 @@ from ..._kubeadm.host.control_plane import (
     cluster_configuration,
     component_error,
     component_processes,
+    require_before_step,
     send_signal,
     terminate_component,
     wait_for,
+    wait_for_node_contact,
 )
 from ..._kubeadm.host.crash_watch import CrashWatch
 from ..._kubeadm.host.kubeadm import static_pod_log
@@ -55,6 +57,7 @@ _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flag
 _KUBEADM_SECONDS = 1200  # kubeadm waits up to five minutes for each component
 _SYSTEM = "--namespace=kube-system"
 _FIRST_WITH_PHASES = (1, 32)
+_ALL_READY = "a ready API server on every control plane node"
 
 
 class NodeUpgrade(NamedTuple):
@@ -96,7 +99,7 @@ class NodeUpgrade(NamedTuple):
         old, new = map(parse_version, (manifest_tag(host.read(_ETCD)), image_tag(self.release.images(config)["etcd"])))
         if not (old and new and old < new):
             return False
-        self._wait_for_api_servers()
+        self._require_api_servers()
         client = EtcdClient(
             {address: address for address in self.control_plane_addresses.values()}, local[0], _ETCD_TLS
         )
@@ -115,14 +118,15 @@ class NodeUpgrade(NamedTuple):
             wait_for(host, "etcd", f"a healthy member with {new}", lambda: self._etcd_error(str(new)))
             keep(host, _ETCD)
             host.write(api_path, api_manifest, 0o600)
-            self._wait_for_api_servers()
+            wait_for(host, API_SERVER, _ALL_READY, self._api_errors)
+        self._wait_for_node()
         return True
 
     def control_plane(self) -> bool:
         """Upgrade the static pods."""
         host = self.host
         self.etcd()
-        self._wait_for_api_servers()
+        self._require_api_servers()
         crashes = CrashWatch(host)
         with rollback_on_error(host, list(map(manifest_path, COMPONENTS))):
             if self._has_phases:
@@ -135,13 +139,14 @@ class NodeUpgrade(NamedTuple):
                 for name, manifest in generate_manifests(host, self.node_name, config, self.release.kubeadm).items():
                     self._replace_static_pod(name, manifest, crashes)
             self._wait_for_components(crashes)
+        self._wait_for_node()
         return True
 
     def kubelet(self) -> bool:
         """Change the configuration and the binary of the kubelet together, then install kubeadm and kubectl."""
         host, is_control_plane = self.host, local_api_server(self.host) is not None
         if is_control_plane:
-            self._wait_for_api_servers()
+            self._require_api_servers()
         with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet"]):
             if not self._has_phases:
                 if is_control_plane:
@@ -246,15 +251,30 @@ class NodeUpgrade(NamedTuple):
         error = health_error(status, error)
         return error and " ".join([error, *static_pod_log(self.host, "etcd")[-1:]])
 
-    def _wait_for_api_servers(self) -> None:
+    def _require_api_servers(self) -> None:
         """Never take a second control plane node out of service."""
+        require_before_step(self.host, API_SERVER, _ALL_READY, self._api_errors)
+
+    def _api_errors(self) -> str:
         port = (local_api_server(self.host) or ("", 6443))[1]
+        found = {name: api_error(self.host, ip, port, ip) for name, ip in self.control_plane_addresses.items()}
+        return "; ".join(f"{name}: {error}" for name, error in found.items() if error)
 
-        def errors() -> str:
-            found = {name: api_error(self.host, ip, port, ip) for name, ip in self.control_plane_addresses.items()}
-            return "; ".join(f"{name}: {error}" for name, error in found.items() if error)
+    def _wait_for_node(self) -> None:
+        """Wait until the node has recovered from the restart of its API server. It has not been drained.
 
-        wait_for(self.host, API_SERVER, "a ready API server on every control plane node", errors)
+        Otherwise the pods of two nodes could be out of their Services at once.
+        """
+
+        def error() -> str:
+            try:
+                node = get_raw(self.host, f"/api/v1/nodes/{self.node_name}", seconds=5)
+            except OSError as cause:
+                return str(cause.strerror)
+            return "" if is_ready(node) else "it is not Ready; see journalctl -u kubelet"
+
+        wait_for_node_contact(self.host, self.node_name)
+        wait_for(self.host, self.node_name, "a Ready node", error)
 
     def _wait_for_components(self, crashes: CrashWatch) -> None:
         def errors() -> str:

@@ -82,7 +82,8 @@ def test_cloud_init_finishes_first(host, apt):
 
     apt(names=["crun"])
 
-    assert ["systemctl", "systemctl", "systemctl", "dpkg-query"] == [call.split()[0] for call in host.calls[:4]]
+    # The module returns when cloud-init has finished, and its next start checks that again.
+    assert [*["systemctl"] * 4, "dpkg-query"] == [call.split()[0] for call in host.calls[:5]]
 
 
 def test_a_lasting_failure_has_the_message_of_apt(host, apt):

@@ -273,6 +273,14 @@ def test_a_person_keeps_a_cordon_by_removing_its_mark(api):
     assert (MOVED, ["a"]) == (api.run()["steps"], api.cordoned)
 
 
+def test_the_module_returns_after_each_step_so_that_ctrl_c_stops_the_next(api):
+    api.host.on_return = lambda: api.log.append("return")
+
+    assert MOVED == api.run()["steps"]
+    assert ["cordon a", "evict web-1", "uncordon a", "return"] == api.log
+    assert [f"rebalance has finished a step:\n  {MOVED[0]}"] == api.host.shown
+
+
 def test_a_round_ends_in_time_for_the_lock(api, monkeypatch):
     monkeypatch.setattr(run, "ROUND_SECONDS", -1)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import itertools
 import json
+import re
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._drain.availability import EVICTED_ANNOTATION
@@ -19,6 +20,7 @@ OWNER = [{"kind": "ReplicaSet", "name": "web", "uid": "web", "controller": True}
 POD = kube_object(
     "Pod", "web-1", ready=True, spec={"nodeName": "n1"}, status={"phase": "Running"}, ownerReferences=OWNER
 )
+TERMINATING = {**POD, "metadata": {**POD["metadata"], "deletionTimestamp": "2027-01-01T00:00:00Z"}}
 BARE_POD = kube_object("Pod", "bare", status={"phase": "Running"})
 AGENT = kube_object("Pod", "agent", ownerReferences=[{"kind": "DaemonSet", "uid": "agent", "controller": True}])
 WORKLOAD = kube_object("ReplicaSet", "web", spec={"replicas": 3, "template": {"spec": {}}})
@@ -44,12 +46,16 @@ def add_node(host, name="n1", pods=(POD, AGENT), ready=True, **fields):
         node["metadata"]["annotations"] = {key: value for key, value in annotations.items() if value}
         node["spec"].update(change.get("spec", {}))
 
-    renewals = itertools.count()
+    def remove(call):
+        left[:] = [pod for pod in left if not re.search(rf"[ /]{pod['metadata']['name']}[ /]", call.line)]
+
+    renewals, left = itertools.count(), list(pods)
+    host.on("/eviction|delete pod ", remove)
     host.on("get lease", lambda _call: str(next(renewals)))
     host.on(f"nodes/{name}$", node)
     host.on(f"patch node {name}", patch)
     host.on("/nodes$", items(node))
-    host.on(rf"pods\?fieldSelector=spec.nodeName={name}$", items(*pods))
+    host.on(rf"pods\?fieldSelector=spec.nodeName={name}$", lambda _call: items(*left))
     host.on("get pods,replicasets.* --namespace=shop", items(WORKLOAD, POD))
     host.on("poddisruptionbudgets|resourcequotas|webhookconfigurations|volumeattachments", items())
     host.on("--raw=/version", {"gitVersion": "v1.34.3"})
@@ -76,8 +82,13 @@ def test_a_drain_checks_the_replacements_and_records_the_workloads_before_it_evi
             'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": '
             '"{\\"shop/web\\": 1}"}}}'
         ),
-        "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=300s",
-    ] == [DRY_RUNS if event.startswith(DRY_RUNS) else event for event in server.events]
+        (
+            "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=- < "
+            '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "web-1"}, '
+            '"deleteOptions": {"preconditions": {"uid": "web-1"}}}'
+        ),
+    ] == [DRY_RUNS if event.startswith(DRY_RUNS) else event for event in server.events if "wait 300" not in event]
+    assert [] == server.shown
 
 
 @pytest.mark.parametrize("state", ["drained", "recovered", "schedulable", "out_of_service", "absent"])
@@ -165,7 +176,7 @@ def test_an_empty_cordoned_node_needs_no_checks_and_keeps_the_cordon_of_its_owne
     add_node(server, pods=[AGENT], spec={"unschedulable": True})
 
     assert not run(server, timeout_seconds=0)["changed"]
-    assert ["kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=1s"] == server.events
+    assert ([], []) == (server.changes, server.asked("get lease"))
     assert (False, []) == (run(server, "schedulable")["changed"], server.changes)
 
 
@@ -189,29 +200,26 @@ def test_a_resumed_drain_keeps_the_higher_numbers_of_the_first_attempt(server):
     ("budgets", "expected"),
     [
         ([BUDGET], "pod shop/web-1 on n1: the PodDisruptionBudget web requires 1 of 3 pods, with 1 healthy"),
-        ([], "n1: timed out"),
+        ([], "pod shop/web-1 on n1: its eviction fails: denied"),
     ],
 )
 def test_a_failed_drain_lifts_its_cordon_and_deletes_nothing(server, budgets, expected):
     node = add_node(server)
     server.on("poddisruptionbudgets", items(*budgets))
-    server.on("kubectl drain", Fail("evicting\ntimed out"))
+    server.on("/eviction", Fail("a warning\ndenied"))
 
     assert expected == error(run(server))
-    assert (False, []) == (node["spec"]["unschedulable"], server.asked("delete pod|/eviction"))
+    assert (False, []) == (node["spec"]["unschedulable"], server.asked("delete pod"))
 
 
 def test_a_forced_drain_tries_eviction_first_and_then_deletes(server):
     add_node(server, pods=[POD, BARE_POD])
     server.on("dryRun=All", WEBHOOK_DOWN)
-    server.on("delete pod bare", lambda _call: server.on("nodeName=n1", items(POD)))
-    server.on("kubectl drain", Fail())
-    server.on("delete pod web-1", lambda _call: server.on("nodeName=n1", items()))
+    server.on("/eviction", Fail())
 
     assert "" == error(run(server, force=True, timeout_seconds=10))
     assert [
         "kubectl delete pod bare --namespace=shop --ignore-not-found --wait=false",
-        "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data --force --timeout=10s",
         "kubectl create --raw=/api/v1/namespaces/shop/pods/web-1/eviction --filename=-",
         "kubectl delete pod web-1 --namespace=shop --ignore-not-found --wait=false",
     ] == list(dict.fromkeys(change.partition(" < ")[0] for change in server.changes[2:]))
@@ -226,9 +234,10 @@ def test_a_forced_drain_that_succeeds_respects_the_budgets(server):
 @pytest.mark.parametrize("is_ready", [True, False])
 def test_a_forced_drain_gives_up_a_pod_that_does_not_stop_only_on_a_ready_node(server, is_ready):
     add_node(server, ready=is_ready)
-    server.on("kubectl drain", Fail("timed out"))
+    server.on("/eviction", lambda _call: server.on("nodeName=n1", items(TERMINATING)))
 
-    assert ("" if is_ready else "n1: timed out") == error(run(server, force=True, timeout_seconds=1))
+    expected = "" if is_ready else "pod shop/web-1 on n1: it is still terminating"
+    assert expected == error(run(server, force=True, timeout_seconds=1))
     assert is_ready == any("or n1 reboots" in warning for warning in server.warnings)
     assert [] == server.asked("delete pod .*(--force|--grace-period)")  # Its replacement would run next to it.
 
@@ -242,11 +251,11 @@ def test_a_limited_force_gives_up_only_its_own_workloads(server, force, is_cover
     assert is_covered != bool(error(run(server, "recovered", force=force)))
 
     add_node(server)
-    server.on("kubectl drain", Fail())
+    server.on("/eviction", Fail())
     run(server, force=force, timeout_seconds=1)
     assert is_covered == bool(server.asked("delete pod"))
 
-    server.on("kubectl drain", "")
+    add_node(server)
     server.on("dryRun=All", WEBHOOK_DOWN)
     assert is_covered != bool(error(run(server, force=force)))
 
@@ -270,7 +279,7 @@ def test_the_record_goes_once_the_workloads_have_recovered(server):
             " --namespace=shop"
         ),
         ('kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/evicted": null}}}'),
-    ] == server.events
+    ] == list(dict.fromkeys(server.events))
     assert ("", []) == (error(run(server, "recovered")), server.events)
 
 
@@ -297,7 +306,7 @@ def test_a_node_gets_pods_only_once_it_is_ready(server):
             'kubectl patch node n1 --type=merge --patch={"metadata": {"annotations": {"quorum.kube/cordoned": '
             'null}}, "spec": {"unschedulable": false}}'
         ),
-    ] == server.events
+    ] == list(dict.fromkeys(server.events))
 
 
 def test_a_node_releases_its_pods_and_volumes_before_it_is_deleted(server):
@@ -380,7 +389,9 @@ def add_job(host, seconds=float("inf"), on=("n1",), cordoned=(), status=None, re
             for name in on
         ]
 
-    host.on(r"pods\?fieldSelector=spec.nodeName=n1$", lambda _call: items(pods()[0]))
+    host.on(
+        r"pods\?fieldSelector=spec.nodeName=n1$", lambda _call: items() if host.asked("/eviction") else items(pods()[0])
+    )
     host.on("get pods,replicasets.* --namespace=shop", lambda _call: items(job, *pods()))
     host.on("spec.unschedulable=true", items(*(kube_object("Node", name) for name in cordoned)))
     return node
@@ -388,9 +399,7 @@ def add_job(host, seconds=float("inf"), on=("n1",), cordoned=(), status=None, re
 
 def test_a_drain_cordons_and_lets_a_job_finish_that_an_eviction_would_end(server):
     node, start, seen = add_job(server, seconds=200), server.clock.monotonic(), []
-    server.on(
-        "kubectl.* drain n1", lambda _call: seen.append((server.clock.monotonic() - start >= 200, dict(node["spec"])))
-    )
+    server.on("/eviction", lambda _call: seen.append((server.clock.monotonic() - start >= 200, dict(node["spec"]))))
 
     run(server)
 
@@ -409,7 +418,7 @@ def test_a_job_that_outlasts_the_timeout_stops_the_run_and_keeps_its_pod(server,
 
     assert "Job shop/train: its pod train-n1 still runs on n1" in error(result)
     assert "kube_drain_force=shop/job/train" in result["msg"]
-    assert (False, []) == (node["spec"]["unschedulable"], [each for each in server.changes if "drain n1" in each])
+    assert (False, []) == (node["spec"]["unschedulable"], server.asked("/eviction"))
 
 
 NO_IMAGE = {"phase": "Pending", "containerStatuses": [{"state": {"waiting": {"reason": "ImagePullBackOff"}}}]}
@@ -432,3 +441,91 @@ def test_a_drain_waits_for_no_other_job(server, job, force):
 
     assert run(server, force=force)["changed"]
     assert server.clock.monotonic() - start < 300
+
+
+def test_the_operator_sees_the_job_before_the_wait_and_only_once(server):
+    add_job(server, seconds=200)
+    start, times = server.clock.monotonic(), []
+    server.on_return = lambda: times.append(server.clock.monotonic() - start)
+
+    run(server)
+
+    assert 0 == times[0]
+    assert [
+        (
+            "waiting up to 300 s for the Jobs on n1 to finish:\n  Job shop/train: its pod train-n1 still runs on n1, "
+            "and an eviction would end it, because its backoffLimit is 0"
+        )
+    ] == server.shown
+
+
+def test_the_operator_sees_the_budget_and_the_pods_that_terminate(server):
+    other = kube_object("Pod", "web-2", ready=True, status={"phase": "Running"}, ownerReferences=OWNER)
+    add_node(server, pods=[TERMINATING, other])
+    server.on("poddisruptionbudgets", items(BUDGET))
+    server.on("/eviction", Fail())
+
+    run(server)
+
+    assert [
+        (
+            "waiting up to 300 s for the pods to leave n1:\n"
+            "  pod shop/web-2: the PodDisruptionBudget web requires 1 of 3 pods, with 1 healthy\n"
+            "  terminating: shop/web-1"
+        )
+    ] == server.shown
+
+
+def test_a_replacement_that_returns_to_the_cordoned_node_stays(server):
+    add_node(server)
+    returned = {**POD, "metadata": {**POD["metadata"], "uid": "new"}}
+    server.on("/eviction", lambda _call: server.on("nodeName=n1", items(TERMINATING), items(returned)))
+
+    assert {"changed": True, "pods": ["shop/web-1"]} == run(server)
+    assert 1 == len(server.asked("/eviction"))
+
+
+def test_the_checks_follow_the_wait_for_a_job_and_their_refusal_lifts_the_cordon(server):
+    node = add_job(server, seconds=200)
+    server.on_return = lambda: server.on("get lease", "never renewed")
+
+    assert "kube-controller-manager: none is active" == error(run(server))
+    assert (False, []) == (node["spec"]["unschedulable"], server.asked("/eviction"))
+
+
+def wait_for_a_job(host):
+    add_job(host, seconds=100)
+
+
+def wait_for_a_budget(host):
+    add_node(host)
+    host.on("/eviction", lambda _call: Fail() if host.clock.monotonic() < 100 else USUAL)
+
+
+def wait_for_an_earlier_drain(host):
+    host.on("/nodes$", items(add_node(host, "n0", annotations=EVICTED), add_node(host)))
+    host.on("get pods,replicasets", lambda _call: USUAL if host.clock.monotonic() < 100 else items(WORKLOAD, POD, POD))
+
+
+def wait_for_a_webhook(host):
+    add_node(host)
+    host.on("dryRun", lambda _call: WEBHOOK_DOWN if host.clock.monotonic() < 100 else USUAL)
+
+
+def wait_for_a_leader(host):
+    add_node(host)
+    host.on("get lease", lambda _call: str(max(100, host.clock.monotonic())))
+
+
+@pytest.mark.parametrize(
+    "arrange", [wait_for_a_job, wait_for_a_budget, wait_for_an_earlier_drain, wait_for_a_webhook, wait_for_a_leader]
+)
+def test_no_cordon_and_no_eviction_follows_a_wait_in_the_same_start(server, arrange):
+    arrange(server)
+    starts, delays = [0], []
+    server.on_return = lambda: starts.append(server.clock.monotonic())
+    server.on("patch node n1|/eviction", lambda _call: delays.append(server.clock.monotonic() - starts[-1]) or USUAL)
+
+    assert "" == error(run(server))
+    assert starts[-1] >= 95
+    assert max(delays) <= 5  # The check of the leader needs a moment.

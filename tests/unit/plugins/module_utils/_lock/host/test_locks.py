@@ -99,3 +99,14 @@ def test_no_step_starts_while_that_of_an_interrupted_run_still_works(node, modul
         result = node.run_module(module, **options)
 
     assert (f"{LOCK}: still locked after 900 s", [], []) == (error(result), node.changes, node.history)
+
+
+def test_no_step_follows_the_wait_for_another_run_in_the_same_start(node):
+    stack, calls = ExitStack(), []
+    stack.enter_context(host_lock(node))
+    node.later(stack.close)
+    node.on_return = lambda: calls.append(len(node.history))
+
+    assert "" == error(node.run_module(api_server_update, api_servers=SERVERS, removed_sans=["old.example"]))
+    assert ([0, 0], True) == (calls, bool(node.history))
+    assert "the last step of another run" in node.shown[0]

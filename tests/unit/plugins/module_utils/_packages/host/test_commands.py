@@ -209,7 +209,7 @@ def test_the_policy_of_the_administrator_outlasts_an_installation(server, start)
 
 
 def test_nothing_is_installed_while_cloud_init_still_works(server, monkeypatch):
-    monkeypatch.setattr(package_commands, "wait_for_cloud_init", lambda _host: "it still runs")
+    monkeypatch.setattr(package_commands, "wait_for_cloud_init", lambda _host, **_options: "it still runs")
 
     result = debian(server).run_module(packages, names=["haproxy"], record=RECORD)
 
@@ -233,3 +233,19 @@ def test_preflight_names_each_repository_that_is_missing(server):
         ("kube_source", "add the repositories of Kubernetes and containerd.io, or use kube_source: urls"),
         ("kube_source", "distributions have an old etcd, so set kube_etcd: stacked, or use kube_source: urls"),
     ] == [(place, expected.partition("; ")[2]) for place, _found, expected in problems]
+
+
+@pytest.mark.parametrize(
+    ("pattern", "busy"),
+    [("dpkg .*--configure", Fail("E: Could not get lock")), ("list-jobs", "1 cloud-final.service start running")],
+    ids=["another package manager", "cloud-init"],
+)
+def test_no_update_follows_a_wait_in_the_same_start(server, pattern, busy):
+    debian(server).put("/etc/cloud/cloud.cfg")
+    server.on(pattern, busy)
+    server.later(lambda: server.on(pattern, ""))
+    upgrades = []
+    server.on_return = lambda: upgrades.append(len(server.asked("upgrade")))
+
+    assert update(server)["changed"]
+    assert [0, 0] == upgrades

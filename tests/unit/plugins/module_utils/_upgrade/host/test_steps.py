@@ -29,6 +29,11 @@ from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import (
 
 STAGED = f"{STAGING}/kubernetes-v1.34.3"
 ADDRESSES = {server["name"]: server["address"] for server in SERVERS}
+HEARTBEAT = "kubectl get --namespace=kube-node-lease lease/m1 node/m1"
+NODE_CONTACT = [
+    f"wait 120 s: {HEARTBEAT}",
+    "wait 120 s: kubectl get --raw=/api/v1/nodes/m1",
+]
 OLD_ETCD, NEW_ETCD = manifest("etcd", tag="3.6.5-0"), manifest("etcd", tag="3.6.14-0")
 
 
@@ -95,6 +100,7 @@ def test_a_member_hands_over_and_its_api_server_stops_before_it_is_upgraded(node
         "remove /var/lib/quorum.kube/kubeadm-release/rollback/%2Fetc%2Fkubernetes%2Fmanifests%2Fetcd.yaml",
         "write /etc/kubernetes/manifests/kube-apiserver.yaml 600",
         "wait 120 s: 10.0.0.1:6443/readyz, 10.0.0.2:6443/readyz, 10.0.0.3:6443/readyz",
+        *NODE_CONTACT,
         "changed /etc/kubernetes/manifests/etcd.yaml",
     ] == node.events
     assert {
@@ -115,6 +121,7 @@ def test_the_static_pods_are_upgraded_while_all_api_servers_are_ready(node):
         "write /tmp/kubeadm.yaml 600",
         "staged kubeadm upgrade apply phase control-plane --config=/tmp/kubeadm.yaml",
         "wait 120 s: 10.0.0.1:6443/readyz, 127.0.0.1:10257/healthz, 127.0.0.1:10259/healthz",
+        *NODE_CONTACT,
         "changed /etc/kubernetes/manifests/kube-apiserver.yaml",
         "changed /etc/kubernetes/manifests/kube-controller-manager.yaml",
         "changed /etc/kubernetes/manifests/kube-scheduler.yaml",
@@ -179,8 +186,16 @@ def test_a_worker_node_stops_nothing_but_its_kubelet(server):
 @pytest.mark.parametrize(
     ("step", "expected"),
     [
-        ("etcd", ["10.0.0.1:2379/v3/cluster/member/list", "10.0.0.1:2379/v3/maintenance/status", "tcp 10.0.0.1:6443"]),
-        ("control_plane", []),
+        (
+            "etcd",
+            [
+                "10.0.0.1:2379/v3/cluster/member/list",
+                "10.0.0.1:2379/v3/maintenance/status",
+                HEARTBEAT,
+                "tcp 10.0.0.1:6443",
+            ],
+        ),
+        ("control_plane", [HEARTBEAT]),  # The check for Ready follows.
         ("kubelet", ["sh -c kill -KILL 102"]),
         ("preflight", []),
     ],
@@ -194,6 +209,25 @@ def test_no_second_control_plane_node_goes_out_of_service(node, step):
     node.on("10.0.0.3:6443", Fail())
 
     assert ("kube-apiserver: m3: refused", []) == (error(upgrade(step)(node)), node.changes)
+
+
+@pytest.mark.parametrize("step", ["etcd", "control_plane", "kubelet"])
+def test_no_step_follows_the_wait_for_another_api_server_in_the_same_start(node, step):
+    node.on("10.0.0.3:6443", lambda _call: Fail() if node.clock.monotonic() < 1 else USUAL)
+    changes = []
+    node.on_return = lambda: changes.append(node.changes)
+
+    assert {"changed": True} == upgrade(step)(node)
+    assert [[], []] == changes
+    assert "m3: refused" in node.shown[0]
+
+
+@pytest.mark.parametrize("step", ["etcd", "control_plane"])
+def test_a_node_that_keeps_its_pods_must_be_ready_before_the_next_one_changes(node, step):
+    stack(set_up(node), OLD_ETCD if step == "etcd" else NEW_ETCD)
+    node.on("/nodes/m1", node_object(ready="Unknown"))
+
+    assert "m1: it is not Ready; see journalctl -u kubelet" == error(run(node, step))
 
 
 @pytest.mark.parametrize("step", ["etcd", "control_plane"])
@@ -399,7 +433,7 @@ def test_without_phases_each_static_pod_is_healthy_before_the_next_is_replaced(n
         "wait 120 s: 127.0.0.1:10257/healthz",
         "write /etc/kubernetes/manifests/kube-scheduler.yaml 600",
         "wait 120 s: 127.0.0.1:10259/healthz",
-    ] == node.events[-7:-1]
+    ] == node.events[-9:-3]
 
 
 def test_without_phases_a_crashing_api_server_is_rolled_back(node):
