@@ -84,8 +84,8 @@
       ansible.builtin.import_tasks: tasks/before_drain.yml
       vars: {__runs_hook: "{{ inventory_hostname in __plan.nodes and inventory_hostname not in __plan.resumed }}"}
 
-    - name: Drain the node
-      ansible.builtin.import_tasks: tasks/drain.yml
+    - name: Begin the drain
+      ansible.builtin.include_tasks: tasks/drain.yml
       when: inventory_hostname in __plan.nodes
 
     - name: Install the package updates

@@ -82,18 +82,18 @@
       ansible.builtin.import_tasks: tasks/before_drain.yml
       vars: {__runs_hook: "{{ __node_name in __plan.drained_nodes }}"}
 
-    - name: Drain the node, and wait for its workloads (on {{ inventory_hostname }})
+    - name: Begin the drain
+      ansible.builtin.include_tasks: tasks/drain.yml
+      when: __node_name in __plan.drained_nodes
+
+    - name: Wait for the evicted workloads
       quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
-        state: "{{ item }}"
+        state: recovered
         timeout_seconds: "{{ __topology.drain_timeout_seconds }}"
         force: "{{ __topology.drain_force }}"
-      loop: [drained, recovered]
-      loop_control: &stop_at_failure
-        break_when: __step is failed or __step is unreachable
       delegate_to: "{{ __api_host }}"
       when: __node_name in __plan.drained_nodes
-      register: __step
 
 - name: Move clients and etcd away from the hosts
   hosts: &coordinator "{{ '!all' if ansible_check_mode else groups.get('__coordinator', '!all') }}"
@@ -114,7 +114,8 @@
           {{ kubeadm_cluster_configuration.etcd.external.endpoints | default(__topology.etcd_endpoints) }}
         removed_sans: "{{ __plan.removed_sans }}"
       loop: "{{ __plan.staying_api_servers }}"
-      loop_control: *stop_at_failure
+      loop_control: &stop_at_failure
+        break_when: __step is failed or __step is unreachable
       delegate_to: "{{ item }}"
       register: __step
 

@@ -80,9 +80,10 @@
     - name: Update the node
       tags: container_runtime
       block:
-        - name: Drain the node
-          ansible.builtin.import_tasks: ../tasks/drain.yml
+        - name: Begin the drain
+          ansible.builtin.include_tasks: ../tasks/drain.yml
           when: container_runtime_drain
+          register: __drain
 
         - name: Update containerd
           ansible.builtin.include_role:

@@ -51,6 +51,6 @@
       ansible.builtin.import_tasks: ../tasks/next_batch.yml
 
     - name: Upgrade the nodes of this batch
-      ansible.builtin.import_tasks: ../tasks/upgrade_node.yml
+      ansible.builtin.include_tasks: ../tasks/upgrade_node.yml
       vars:
         __turn: {step: kubelet, host: "{{ inventory_hostname }}", drains: true}

@@ -1,4 +1,5 @@
 ---
+# Include this file, because the names of its tasks differ in each turn.
 - name: Renew the lock
   ansible.builtin.import_tasks: lock.yml
 

@@ -61,7 +61,7 @@ class GuardedAction(ActionBase):
             if progress.waited:
                 self._task.environment = [*(environment or ()), {PROGRESS: json.dumps(progress)}]
             try:
-                return execute(module_name=module_name, module_args=module_args, task_vars=task_vars, **others)
+                return dict(execute(module_name=module_name, module_args=module_args, task_vars=task_vars, **others))
             finally:
                 self._task.environment = environment
 
