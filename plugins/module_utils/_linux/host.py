@@ -257,7 +257,8 @@ class Host:
             return obstacles
         if heading in self.progress.waited:  # The first start returns at once, so that the operator sees the wait.
             self.clock.sleep(interval)
-            obstacles = self.poll(watch or attempt, lambda found: not found, _ROUND_SECONDS - interval, interval)
+            seconds = min(timeout, _ROUND_SECONDS) - interval
+            obstacles = self.poll(watch or attempt, lambda found: not found, seconds, interval)
         raise Waiting(heading, obstacles, result, memory)
 
     def _resolve(self, argv: Sequence[str]) -> list[str]:

@@ -31,13 +31,15 @@ class Eviction:
 
     def __init__(self, node: Node, uids: Collection[str], force: Force, result: Result) -> None:
         self._node, self._host, self._uids, self._force = node, node.host, set(uids), force
-        self._wait = partial(node.host.wait_before_step, interval=1, result=result, memory=sorted(uids))
+        self._result = result
         self._rejections: dict[str, str] = {}
 
     def run(self, timeout: int) -> list[Problem]:
         """Evict the pods, and return why some stay at the timeout. Delete these if the force covers them all."""
-        subject = f"the pods to leave {self._node.name}"
-        if self._wait(subject, self._evict, timeout, watch=self._obstacles):
+        subject, uids = f"the pods to leave {self._node.name}", sorted(self._uids)
+        if self._host.wait_before_step(
+            subject, self._evict, timeout, interval=1, watch=self._obstacles, result=self._result, memory=uids
+        ):
             pods = self._remaining()
             staying = [pod for pod in pods if not self._force.covers(key_of(pod))] or self._delete(pods, timeout)
             if staying:
@@ -101,8 +103,7 @@ class Eviction:
         for pod in pods:
             if not _is_terminating(pod) and not force_pod(self._node, *key_of(pod)[1:]):
                 self._uids.remove(pod["metadata"]["uid"])
-        self._wait(f"the deleted pods of {self._node.name} to stop", self._obstacles, max(timeout, WAIT_SECONDS))
-        staying = self._remaining()
+        staying = self._host.poll(self._remaining, lambda found: not found, max(timeout, WAIT_SECONDS), interval=5)
         if not (staying and is_ready(self._node.read())):  # Then the kubelet may not have begun to stop them.
             return staying
         # A tenant chooses the grace period, which can be years, and a kubelet ignores a shorter one that comes later
