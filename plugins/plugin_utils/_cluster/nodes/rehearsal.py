@@ -76,7 +76,9 @@ def _rollout(
     rehearse = partial(rehearse_drains, scheduler, owners=owners, spares_jobs=True)
     drains = rehearse(list(filter(None, batches)))
     others = [drain._replace(affected=[pod for pod in drain.affected if not _is_only_down(pod)]) for drain in drains]
-    findings, notes = _findings(scheduler, others, dry_runs, force, returns=True), list(_downtimes(drains))
+    findings = _findings(scheduler, others, dry_runs, force, returns=True)
+    rejected = {loss.workload for loss in losses(dry_runs, [drain.nodes for drain in drains]) if loss.blocks}
+    notes = list(_downtimes(drains, rejected))
     workers = {known[host] for host in known.keys() - single_hosts(topology)}
     if len(workers) < 2:
         return Rehearsal(findings, notes)
@@ -91,12 +93,13 @@ def _is_only_down(pod: AffectedPod) -> bool:
     return pod.outcome is Outcome.WAITS and pod.reason in (Reason.SUCCESSOR, Reason.UNSCHEDULABLE)
 
 
-def _downtimes(drains: Sequence[Drain]) -> Iterator[str]:
-    """Yield one line for the pods of a workload that are down during a turn. `kubectl gate --drain` has the details."""
+def _downtimes(drains: Sequence[Drain], rejected: Collection[WorkloadKey]) -> Iterator[str]:
+    """Yield one line for the pods of a workload that are down during a turn. The `rejected` ones would not return."""
     for drain in drains:
         by_workload: dict[WorkloadKey, list[AffectedPod]] = {}
         for pod in filter(_is_only_down, drain.affected):
-            by_workload.setdefault(pod.workload, []).append(pod)
+            if pod.workload not in rejected:
+                by_workload.setdefault(pod.workload, []).append(pod)
         for (kind, namespace, name), pods in by_workload.items():
             names = list(dict.fromkeys(pod.name for pod in pods))
             down = f"{names[0]} is" if len(names) == 1 else f"{len(names)} pods are"
