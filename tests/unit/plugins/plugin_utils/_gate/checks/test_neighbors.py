@@ -128,7 +128,8 @@ def test_a_partner_without_room_must_not_restart():
 
 @pytest.mark.parametrize(("shop", "cache"), [(ON_N1, "n1"), (APART, "n3")], ids=["together", "apart before"])
 def test_a_rollout_that_separates_nothing_gets_no_warning(shop, cache):
-    cluster = [N1, N2, N3, *running(old(name="shop", pod=shop), "n1"), *running(CACHE, cache)]
+    cordoned = {**N3, "spec": {"unschedulable": True}}
+    cluster = [N1, N2, cordoned, *running(old(name="shop", pod=shop), "n1"), *running(CACHE, cache)]
 
     assert "warning shop separates-pods" not in problems(check([app(name="shop", pod=shop)], *cluster))
 

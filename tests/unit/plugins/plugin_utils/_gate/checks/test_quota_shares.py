@@ -6,6 +6,10 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.drains import rehearse_drains
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils._gate.checks.test_past import (
     N1,
     N2,
@@ -147,3 +151,13 @@ def test_a_quota_counts_only_the_requests_of_a_device(name, found):
     web = app(container={"resources": {"limits": {"nvidia.com/gpu": "2"}}})
 
     assert found == errors(check([web], gpus, quota(**{f"{name}.nvidia.com/gpu": "1"})))
+
+
+def test_a_rehearsal_leaves_the_shares_as_they_were():
+    """The Pending pod gets a node in each rehearsal, and must have its share again before the next one."""
+    pending = running(app(name="db"), "")
+    scheduler = Scheduler(Snapshot([N1, N2, quota(pods="0"), *pending], complete=True), (), FeatureGates())
+
+    rehearsals = [rehearse_drains(scheduler, [["n1", "n2"]]) for _time in range(2)]
+
+    assert [[1], [1]] == [[drain.evicted for drain in drains] for drains in rehearsals]
