@@ -53,7 +53,7 @@ def test_an_odd_number_of_members_is_a_cluster(count):
                 "etcd_members: the address 10.77.0.2 2 times (expected unique names and addresses)",
                 "etcd_members: the name 'm,3' (expected letters, digits, '-', '_' and '.')",
                 "etcd_member_name: 'm10' (expected one of etcd_members (m1, m1, m2, m,3))",
-                'etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)',
+                'etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.18)',
             ],
             [
                 *declared(1),

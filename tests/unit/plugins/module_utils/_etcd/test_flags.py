@@ -96,7 +96,7 @@ def test_extra_flags_override_and_extend():
             id="a version of the past",
         ),
         pytest.param(
-            ['etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)'],
+            ['etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.18)'],
             "3.6",
             {"name": "x"},
             id="no version",

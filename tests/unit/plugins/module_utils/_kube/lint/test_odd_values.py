@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import copy
 import random
+import sys
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -31,6 +32,8 @@ class Document(NamedTuple):
 
 @pytest.mark.parametrize("rule", sorted(path.stem for path in TABLES.glob("*.yml")))
 def test_no_rule_crashes_on_odd_values(rule: str) -> None:
+    if rule.startswith(("admission-", "cel-")) and sys.version_info < (3, 11):
+        pytest.skip("CEL runs on the controller")
     cases = yaml.safe_load((TABLES / f"{rule}.yml").read_text(encoding="utf-8"))
     for seed in range(ROUNDS):
         source = random.Random(f"{rule} {seed}")

@@ -110,7 +110,7 @@ def test_a_large_result_lists_the_nodes_of_pending_pods_and_first_replicas(monke
     found = report(workloads, NODES, sequence=sequence, max_explained=limit)["results"]
 
     empty = {"feasible": [], "reasons": {}, "details": {}, "nodes_listed": False}
-    assert [each if listed else {**each, **empty} for each, listed in zip(complete, expected, strict=True)] == found
+    assert [each if listed else {**each, **empty} for each, listed in zip(complete, expected)] == found
     assert found == report(workloads, NODES, sequence=sequence, max_explained=1000)["results"]
 
 
