@@ -1,3 +1,4 @@
+---
 breaking_changes:
   - >-
     gate - a node failure that is ``tight``, because the order of the pods decides, always has ``survives: false`` and

@@ -1,3 +1,4 @@
+---
 breaking_changes:
   - >-
     gate - with a server-side dry run, a policy now checks the pod that the API server returns. So its rules also see

@@ -15,7 +15,7 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
-        if workload.kind == "StatefulSet" and (workload.replicas or 0) > 0:
+        if workload.kind == "StatefulSet" and workload.replicas is not None and workload.replicas > 0:
             strategy = mapping(workload.owner.spec.get("updateStrategy"))
             partition = int_or_default(mapping(strategy.get("rollingUpdate")).get("partition"))
             if partition >= workload.replicas:

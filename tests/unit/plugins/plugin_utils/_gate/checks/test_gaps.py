@@ -114,6 +114,7 @@ def test_a_baseline_does_not_answer_a_question(tmp_path):
 )
 def test_an_unanswered_rule_stops_an_apply_and_a_forbidden_kind_does_not(monkeypatch, cluster, passes, ending):
     monkeypatch.setattr(run, "_server", lambda _options: "https://api:6443")
+    monkeypatch.setattr(run, "_with_dry_runs", lambda send, _options: (send, None))
     chosen = options(definition=app(), state="present", live=False, cluster_objects=cluster, policy=[SCHEDULABLE])
 
     done = run.run_gate(chosen._replace(wait=False), lambda objects, _options, _check: objects)
