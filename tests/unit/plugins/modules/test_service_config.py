@@ -9,6 +9,7 @@ import os
 
 import pytest
 from ansible_collections.quorum.kube.plugins.modules.internal import service_config
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeClock
 
 CONFIG = "/etc/haproxy.cfg"
 RECORD = "/var/lib/quorum.kube/haproxy.taken"
@@ -26,7 +27,7 @@ esac
 """
 
 
-class InterruptedClock:
+class InterruptedClock(FakeClock):
     def sleep(self, seconds):
         raise KeyboardInterrupt
 
