@@ -115,7 +115,7 @@ releases:
           enable and start it if it ran before.
         - restore, backup_verify - ``kube_restore_from=repository`` is refused if
           a restored cluster and its original have both sent backups. Name one by
-          its ID, or delete those of the copy as in ``docs/backup.md``.
+          its ID, or delete those of the copy as in ``docs/restore.md``.
         - roles - the header of each file is ``Ansible managed``, whatever ``ansible_managed``
           says. One with a date restarted etcd, containerd and the kubelets in each
           run. If you have set it, plan for one last rolling restart by the next ``site``.
@@ -449,15 +449,307 @@ releases:
   0.11.0:
     changes:
       breaking_changes:
-        - The controller needs ansible-core 2.20 or newer, and Python 3.12 or newer.
-          ansible-core 2.19 has reached its end of life. If your virtual environment
-          has Python 3.11, delete it, and install again as ``docs/install.md`` shows.
-          If you have installed only the collection, update ansible-core. The hosts
-          still need only Python 3.9.
-      release_summary: This version needs ansible-core 2.20 or newer. Before you update
-        from 0.10.0, follow the upgrade steps below. ``docs/support.md`` has the commands.
+        - All users - The controller needs ansible-core 2.20 or newer, and Python
+          3.12 or newer, because ansible-core 2.19 has reached its end of life. If
+          your virtual environment has Python 3.11, delete it, and install again as
+          ``docs/install.md`` shows. If you have installed only the collection, update
+          ansible-core. The hosts still need only Python 3.9.
+        - Cluster operators, before you run ``site`` - Expect an update to containerd
+          2.4.4 and etcd 3.6.18, one node at a time. To keep your versions, set ``container_runtime_version``
+          and ``etcd_version`` in the inventory.
+        - Cluster operators, before you run ``site`` - If a registry redirects from HTTPS
+          to HTTP, or to another class of non-public addresses, follow "A registry that
+          redirects" in ``docs/mirrors.md``. containerd 2.4.4 refuses these redirects.
+          That affects Alibaba Cloud's Enterprise registry inside a VPC.
+        - Cluster operators, before you run ``site`` - If a variable of the collection
+          has one value in the inventory, and another in ``group_vars`` or ``host_vars``
+          beside your own playbook, keep only one value, in the inventory. Each playbook
+          now stops at such a conflict. It used to ignore the value beside your playbook.
+        - Cluster operators, before you run ``site`` - If you have your own ``imageRepository``
+          and Kubernetes 1.34 or newer, provide the image of metrics-server 0.9.2.
+          ``site`` updates metrics-server to that version.
+        - Cluster operators, before you run ``site`` - If you use a public mirror,
+          set the checksum of containerd 2.4.4 in ``container_runtime_checksums``.
+          The collection has no checksum for that version, so the run otherwise warns.
+        - Cluster operators, before you run ``site`` - If you use an offline bundle,
+          run ``bundle`` again. The bundle needs the new versions of Kubernetes, containerd,
+          etcd, metrics-server and the add-ons.
+        - Cluster operators, before you run ``site`` - If you use the add-on ``calico``
+          with Kubernetes 1.35 or newer, read Calico's upgrade notes for 3.33. The
+          next run installs Calico 3.33.1, which has other images, and limits the
+          size of Calico's own policies. Older clusters get 3.32.4.
+        - Cluster operators, before you run ``site`` - If your inventory does not
+          set ``kube_version``, run ``upgrade``, or set ``kube_version`` to ``1.37.2``.
+          The default is now 1.37.4, because the scheduler of 1.37.2 can crash.
+        - Cluster operators, before you run ``upgrade`` - If a hook must run before
+          an API server restarts, run its tasks before the upgrade. The hooks of a
+          control plane node now run only around its drain, once for each version.
+          They no longer run around the restart of its static pods.
+        - Cluster operators, for backups - With a repository, ``backup`` now also
+          sends the cluster and the volumes, and waits for the uploads. If a script
+          runs ``backup``, allow it enough time. ``backup`` fails if a volume is not
+          saved, so list each PersistentVolumeClaim that you do not need, or that
+          you save yourself, in ``kube_volume_backup_exclude``.
+        - Cluster operators, for restores - If a volume cannot be restored, ``restore``
+          does all its other work, and then fails. ``restore --check`` fails, too.
+          To accept the loss of a volume, list its PersistentVolumeClaim in ``kube_volume_backup_exclude``.
+        - Gate users, CEL rules - Install the extra ``cel`` with Python 3.14, or add
+          ``--dry-run=server``. If the gate skips a CEL rule because that library
+          is missing, the check is now ``incomplete``, with the exit code 3. ``manifest``
+          with ``state=present``, and the add-ons, only warn, and still apply the
+          manifests.
+        - 'Gate users, CI - If you have copied the GitLab template, copy it again,
+          so that it installs the library for CEL rules. If pre-commit runs with Python
+          3.15, add ``language_version: python3.14`` to the hook.'
+        - Gate users, custom resources - If the gate cannot check the pods of a custom
+          resource, a check against a cluster is now ``incomplete``. Pass ``--pod-template-paths``,
+          or list the kind in ``unchecked_kinds``, in your policy or in ``.kubectl-gate.yaml``.
+          The report shows what to write. ``manifest`` with ``state=present``, and
+          the add-ons, only warn, and still apply the manifests.
+        - Gate users, macOS - If you reach the API server through a proxy, set ``https_proxy``.
+          Like kubectl, the gate and the playbooks no longer read the proxy from the
+          system settings.
+        - Gate users, new errors - A HorizontalPodAutoscaler gets an error if its
+          ``minReplicas`` exceeds a quota or the capacity of the nodes, even if its
+          workload is only in the cluster. Lower ``minReplicas``, raise the quota,
+          or add nodes.
+        - Gate users, new errors - A Pod without a controller gets the error ``quota-exceeded``
+          if it fits in its ResourceQuota only after old pods have stopped, because
+          the apply fails at once. Raise the quota, or create the Pod in a later step.
+        - Gate users, new errors - A pod of another scheduler, such as Volcano, is
+          rejected if it is larger than each node, and no autoscaler can add a larger
+          node. Lower its requests, or add a larger node.
+        - Gate users, new errors - In the job of an operator, a count that is not an
+          integer, such as a quoted ``replicas``, is an error. Write the count as an
+          integer. The gate used to assume the default count.
+        - Gate users, new errors - With a live cluster, the gate reports a key that a pod
+          needs but a ConfigMap or Secret of the cluster lacks. It also reports a change
+          of an immutable ConfigMap or Secret. Correct your manifests. The gate does not
+          keep the values that it reads.
+        - Gate users, new errors - ``--drain`` reports ``drain-loses-pod`` if a ResourceQuota
+          would reject the replacement of an evicted pod. Raise the quota before the
+          drain. Simulated node failures count the quotas, too. The replacement has
+          the workload's current template, and the current defaults of the LimitRanges.
+        - 'Gate users, new errors - ``preempts`` is now an error if the preempted
+          pod cannot be replaced, or if its Job fails. Add capacity. If the pod is
+          meant to be preempted, give it a PriorityClass with a negative value. To
+          keep the warning, add ``findings: {preempts: warning}`` to your policy.'
+        - 'Gate users, node failures - If the pods survive a node failure only in
+          some orders of their restarts, the failure is ``tight``. It now always has
+          ``survives: false`` and the warning ``loss-not-survived``, and it violates
+          the policy requirement ``survive_node_loss``. Add capacity, or waive the
+          finding. Before, the result depended on the names of the workloads.'
+        - Gate users, permissions - If you have written your own role for the gate,
+          allow it to list HorizontalPodAutoscalers. The capacity table of ``--survive``,
+          and ``--drain-remove``, now read them. The role in ``examples/gate/reader-role.yml``
+          already allows that.
+        - Gate users, planned nodes - If you have subtracted the requests of DaemonSets
+          from the ``allocatable`` of a planned node, undo that. The gate now places
+          the pods of DaemonSets on each node that has no pods, such as a node in
+          a second ``--snapshot``. If a release then no longer fits, plan larger nodes,
+          or more nodes.
+        - Gate users, snapshots - Save your snapshots again. Older snapshots still
+          open, but they do not show whether a pod writes to a ``hostPath`` below
+          ``/etc``, or whether an error has cut the file short.
+        - Gate users, templates - The gate refuses a ``.j2`` file in ``-f`` or ``src``,
+          because it would read the file without rendering it. Pass the file in the
+          option ``template`` of ``manifest``. If the file is a plain manifest, rename
+          it.
+        - Gate users, webhooks - With a server-side dry run, your policy now checks the
+          pod that the API server returns. So its rules also see the containers, requests
+          and images that a webhook adds or changes. Before you update a pipeline, try the
+          new version with ``--dry-run=server``, or run ``manifest`` with ``--check``. If
+          an injected container violates a rule, configure its webhook, or narrow the
+          rule.
+        - Playbook authors, ``manifest`` - If you read ``eviction``, ``objects``,
+          ``placements``, ``pods``, ``rollouts`` or ``survival`` after a failed task,
+          list them in ``return_values``. A failed task no longer returns them by
+          default, because Ansible prints them.
+        - Playbook authors, ``manifest`` - With ``state=gated``, the task now checks
+          against the cluster that the ``environment`` of the task or play names.
+          It fails if only the ``module_defaults`` of ``kubernetes.core`` name a cluster.
+          Set ``kubeconfig`` in the task to check against that cluster, or set ``live=false``
+          to keep the check offline.
+        - Playbook authors, ``schedule_info`` - To ask whether a second copy of a
+          running workload fits, give the copy another name. A workload that already
+          runs is now checked as an update, so its pods count only once.
+      bugfixes:
+        - container_runtime - on RHEL 10 and its relatives, installs ``kernel-modules-extra``
+          for each newer installed kernel, too, so that ``br_netfilter`` exists after
+          the next boot.
+        - gate - ``why`` and the playbook ``status`` no longer expect a certificate
+          for a host name that ends in ``.invalid``.
+        - gate - ``why`` no longer advises a ``maxUnavailable`` or a number of replicas
+          with which the rollout would still hang. That advice could stop a ready
+          pod.
+        - gate - ``why`` no longer reports the pods of a training job that share a
+          node.
+        - gate - a dry run stops calling a webhook after its second timeout. It used
+          to wait for the timeout once for each object.
+        - gate - a fix names the object that you must edit, such as the owner that
+          would recreate a pod, or the Rollout or CronJob instead of its ReplicaSet
+          or Job.
+        - gate - a fix no longer advises a deleted PersistentVolume, a StorageClass
+          without its driver, or an IngressClass that a policy denies. It names all
+          fields in which a PersistentVolumeClaim differs from its volume. ``why``
+          prefers an IngressClass whose controller it has found.
+        - gate - accepts a mount of the volume ``ray-token``, which KubeRay adds with
+          ``enableK8sTokenAuth``.
+        - gate - an unchanged StatefulSet with a pod on an unreachable node gets a
+          warning, and no longer blocks the other workloads of the release. ``manifest``
+          does not wait for that StatefulSet.
+        - gate - ignores a quota such as ``limits.nvidia.com/gpu``, as Kubernetes
+          does. Only ``requests.nvidia.com/gpu`` limits GPUs.
+        - gate - in the output of ``kubectl get`` without ``managedFields``, changes
+          by hand such as ``kubectl set resources`` now count for the QoS class and
+          the nodes.
+        - gate - no longer counts a running pod twice if a custom resource owns the
+          pod through another object.
+        - gate - no longer lets you apply a release whose pods a webhook or an admission
+          policy denies. The error ``admission-denied`` quotes the API server, and
+          does not need the library for CEL rules.
+        - gate - no longer reports an immutable field in a hook that Helm or Argo
+          CD deletes before it creates the new hook.
+        - gate - refuses a snapshot that an error has cut short, if this version has
+          saved the snapshot.
+        - gate - simulations free the resources and the quota of a pod that is terminating
+          on a healthy node. In a rollout, a waiting pod gets the resources of a stopped
+          pod before newer pods do.
+        - gate - simulations use a LimitRange of the release instead of the cluster's
+          LimitRange of the same name. With a cluster, the simulated rollout decides
+          whether a running workload gets ``rollout-exceeds-quota``.
+        - gate - the capacity table no longer offers to remove nodes that a HorizontalPodAutoscaler
+          needs for its ``maxReplicas``. ``--drain-remove`` warns about such nodes.
+        - gate - the explanation of a Pending pod no longer starts with nodes that
+          would be too small even if they were empty.
+        - gate - the fix for ``pods-not-checked`` starts with ``--pod-template-paths``
+          if the custom resource has a pod template. It has the paths of all objects
+          of that kind, and not only of the first object.
+        - gate - the fix for a PodDisruptionBudget advises ``unhealthyPodEvictionPolicy``
+          if an unready pod blocks a drain; so do the playbooks. It advises ``maxUnavailable``
+          only if that helps, and says which field the new field replaces.
+        - gate - the fix for an uneven spread after a rollout is ``matchLabelKeys``.
+          It used to be the topology spread constraint that the manifest already had.
+        - gate - treats ``$NAME`` as a placeholder, like ``${NAME}``, except in releases
+          in which Flux replaces the variables.
+        - gate - treats a writable ``hostPath`` below ``/etc``, such as ``/etc/pihole``,
+          as data that stays on its node.
+        - gate - warns about a pod that stays on an unreachable node because of its
+          toleration, and about an ``OnDelete`` StatefulSet that cannot scale because
+          of an unready pod.
+        - manifest - after an outage of the API server, only the object that was being
+          sent is ``unknown``. The objects that were never sent count as skipped.
+        - package - the wheel contains the changelog, to which its manual links.
+        - playbooks - a drain stops at once at a PodDisruptionBudget with the condition
+          ``SyncFailed``, and names that cause instead of "requires 0 of 0 pods".
+        - playbooks - after Ctrl-C, a step that was still waiting no longer begins
+          later. So a drain that was waiting for a Job or a PodDisruptionBudget neither
+          cordons the node nor evicts its pods. This also applies to a step that was
+          waiting for another API server, another run, cloud-init or the lock of apt.
+        - preflight - on RHEL 10 and its relatives, stops before any change if no
+          repository has ``kernel-modules-extra`` for the kernel. It advises an update
+          and a reboot.
+        - preflight - reports a host's Python 3.7 or 3.8 as too old, instead of reporting
+          a failed login.
+        - rebalance - after Ctrl-C, only the step that has begun finishes. The moves
+          used to continue for five minutes.
+        - reset - removes the directory ``pods-api``, which the kubelet creates from
+          1.37 on. That directory no longer blocks a move to ``kube_data_dir``.
+        - schedule_info - ``survive`` and ``rollout`` count the ResourceQuotas.
+        - status - no longer advises ``volume_restore`` for a volume that cannot be
+          in any repository.
+      minor_changes:
+        - backup - shows the age of each volume's backup.
+        - backup_verify - tests that the keys in a backup decrypt its Secrets.
+        - gate - ``blocks-running-workloads`` also reports the pods that would not
+          fit in a quota or on a node with the new defaults of a LimitRange.
+        - gate - ``loss-not-survived`` explains its cause in plain words. ``-v`` and
+          the JSON report still have the scheduler's message.
+        - gate - ``why`` finds more causes. It shows a pod that holds capacity but
+          uses little of its requested memory, and two training jobs that block each
+          other. It also explains the error ``destination policy`` of containerd 2.4.4.
+          A plan that adds nodes adds enough for all Pending pods of the workload.
+        - gate - a release that fits only after a running Job has ended gets the new
+          warning ``waits-for-job`` instead of an error.
+        - gate - a server-side dry run, as in ``manifest`` and the add-ons, also sends
+          one pod of each workload. The gate checks the QoS class, the nodes, the
+          rollout and the quotas with the pod that the API server returns. The note
+          ``pod-changed`` names what admission has changed. The note ``not-asked``
+          says why a pod was not sent, for example because you may not create pods.
+        - gate - checks more pods of operators. It knows RayService, and recognizes
+          a custom resource without a pod template, such as a TrainJob, by its requests
+          or limits. It also checks the pod templates of jobs against the admission
+          policies for pods, and names the webhooks that match them.
+        - gate - reports a rejected release sooner in a large cluster, because it
+          tries fewer fixes. On a terminal, it shows its progress when the simulations
+          take more than two seconds.
+        - gate - the GitHub action, the GitLab template, the pre-commit hook, the
+          execution environment and the standard installation include the library
+          for CEL rules.
+        - gate - the capacity table is easier to read. Each row groups the workloads
+          by what happens to them, the worst first, and the last column is now ``removable?``.
+          The summary describes the worst single failure, and says why no further
+          node can be removed; the JSON report has that reason in ``refusal``. The
+          HTML report starts with the nodes at risk.
+        - gate - the capacity table of ``--survive`` is much faster for clusters with
+          spread constraints and affinity. In a large cluster, add ``-v`` to check
+          the removal of every node.
+        - gate - the fix for the QoS class Guaranteed says how much more all replicas
+          would reserve. It also offers to lower the limits instead, and names the
+          risk of that. The gate omits a fix that would cause another error, and names
+          containers instead of field paths.
+        - gate - the last line says what was not checked, such as the scheduling without
+          a cluster, and names the webhooks that were not called.
+        - gate - the new warning ``separates-pods`` reports a rollout that leaves
+          a pod without the pods that its affinity requires. The fix shows which workload
+          to restart.
+        - manifest - ``values`` also takes mappings. If you pass an option of ``kubernetes.core.helm``,
+          the error says what to write instead.
+        - manifest - the new option ``template`` takes Jinja templates, in the same
+          forms as ``kubernetes.core.k8s``. Each finding names its template. ``docs/guides/gate-in-playbooks.md``
+          has recipes.
+        - manifest - warns once if a check in a loop has a cluster or a report, because
+          each item is checked alone.
+        - node_labels - warns if a new label or taint would move a pod away from its
+          data in a ``hostPath``.
+        - playbooks - a drain names its node, and the Job, the PodDisruptionBudget
+          or the workload that it waits for. The plan has one line for each pod that
+          is down during the drain.
+        - pod_qos_info - returns ``to_guaranteed_reserves`` and ``to_guaranteed_by_limits``.
+        - restore, volume_restore - the plan tests the login of each node to an ``sftp:``
+          repository.
+        - site - the plan says whether a service of the collection is stopped, has
+          an outdated program, or has other settings.
+        - upgrade - drains a control plane node only once for each version, for its
+          new kubelet. The node's pods keep running while its static pods are upgraded.
+      release_summary: The gate now says what it has not checked, checks pods as your
+        webhooks change them, and counts ResourceQuotas in drains and node failures.
+        ``manifest`` takes Jinja templates. ``backup`` also sends the volumes
+        to their repositories, and
+        ``upgrade`` drains each control plane node only once for each version. The
+        default versions are Kubernetes 1.37.4, containerd 2.4.4 and etcd 3.6.18,
+        and the controller needs ansible-core 2.20 or newer. Before you update from
+        0.10.0, follow the upgrade steps below; ``docs/support.md`` has the commands
+        for the update. Each step begins with who must act. Cluster operators run
+        playbooks such as ``site``, and playbook authors use the modules in their
+        own tasks. Gate users run the gate, which checks manifests in the command
+        ``kubectl-gate``, in the module ``manifest`` and for the add-ons.
+      security_fixes:
+        - addons - ``local-path`` is 0.0.39, which has newer libraries.
+        - container_runtime - the default containerd is 2.4.4. It fixes three CVEs,
+          and an AppArmor fault that crashes PostgreSQL on Ubuntu 26.04.
+        - etcd - the default version is 3.6.18. It fixes a bypass of RBAC, and two
+          missing fsyncs.
+        - manifest - with ansible-core 2.22, the findings in report files no longer
+          show the values of vaults.
+        - manifest, preflight - an error about a wrong type no longer quotes a mapping,
+          a list or the text of a file, which can contain passwords. It names the
+          type instead.
+        - node_labels, schedule_info, snapshot - ``-vvv`` no longer shows the password
+          of ``proxy``, or the ``env`` and ``args`` of an inline kubeconfig's ``exec``.
+          ``invocation`` now omits the options for cluster access.
     fragments:
-      - controller.yml
+      - 0.11.0.yml
     release_date: '2027-01-09'
   0.9.0:
     changes:
