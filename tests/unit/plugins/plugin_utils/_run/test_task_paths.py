@@ -43,7 +43,7 @@ def test_an_input(paths, given, expected):
 
 def test_each_option_that_names_an_input_finds_the_files_of_the_role(paths):
     names = {name for name, spec in GATE_ARGUMENT_SPEC.items() if "path" in (spec["type"], spec.get("elements"))}
-    names = {*names, "policy", "scheduler_config"} - {"chart_cache"}
+    names = {*names, "policy", "scheduler_config", "values"} - {"chart_cache"}
 
     resolved = paths.resolve({**DEFAULTS, **dict.fromkeys(names, "a.yml"), "values": ["a.yml"]})
 
