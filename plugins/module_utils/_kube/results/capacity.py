@@ -46,6 +46,7 @@ class Outage(NamedTuple):
     sentence: str
     effect: str
     label: str
+    loses_data: bool
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `services`."""

@@ -68,15 +68,16 @@ class Services:
         reasons = {pod.reason for pod in fates}
         missing = {str(pod) for pod in fates if pod.reason in _CAUSES}
         replicas, kept = self._replicas[workload], self._ready[workload] - len(missing & self._serving.keys())
+        data = Reason.DATA_STAYS in reasons
 
         def outage(harm: Harm, reason: Reason, one: str, several: str, label: str = name) -> Outage:
-            return Outage(workload, harm, reason, replicas, kept, one.format(name), several, label)
+            loses_data = data and (harm is Harm.WITHOUT_DATA or reason is Reason.NODE_DELETION)
+            return Outage(workload, harm, reason, replicas, kept, one.format(name), several, label, loses_data)
 
         if Reason.JOB_FAILS in reasons:
             return outage(Harm.DOWN, Reason.JOB_FAILS, "the Job {} fails", "the Jobs {} fail")._replace(kept=0)
         if Reason.NO_CONTROLLER in reasons:
             return outage(Harm.DOWN, Reason.NO_CONTROLLER, "{} is lost", "{} are lost")
-        data = Reason.DATA_STAYS in reasons
         its, their = (", and loses its data", ", and lose their data") if data else ("", "")
         if reason := next((reason for reason in _CAUSES if reason in reasons), None):
             cause, causes = _CAUSES[reason], _CAUSES[reason]

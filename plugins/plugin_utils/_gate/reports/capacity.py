@@ -36,8 +36,7 @@ def headings(capacity: Capacity) -> list[str]:
 def answers(node: NodeCapacity, names_all: bool = False) -> list[tuple[str, str]]:
     """Return the text and the style of the two answers. A node that has to stay is no fault."""
     loss = loss_text(node.remarks, node.services, None) if names_all else node.if_it_fails
-    removal = f"{node.can_go}: {node.reason}" if node.reason else node.can_go
-    removal = node.reason if node.reason.startswith(TIGHT) else removal
+    removal = (", " if node.reason.startswith(TIGHT) else ": ").join(filter(None, (node.can_go, node.reason)))
     style = {YES: "good", NO: "", UNKNOWN: "warning", NOT_CHECKED: "dim"}[node.can_go]
     return [(loss, _style(node)), (removal, style)]
 
@@ -90,7 +89,14 @@ def verdict(capacity: Capacity) -> str:
     name = worst.name if capacity.unit == "node" else f"{capacity.unit} {worst.domain}"
     case = "at worst, " if any(node.domain != worst.domain for node in harmful) else ""
     link = ", but " if capacity.survives else "; " if case else ": "
-    return f"{_room(capacity)}{link}{case}if {name} fails{others}, {', and '.join(_effects(worst))}"
+    text = f"{_room(capacity)}{link}{case}if {name} fails{others}, {', and '.join(_effects(worst))}"
+    if rest := sorted({each for node in harmful for each in _without_data(node)}.difference(_without_data(worst))):
+        text += f"; after another failure, {listed(rest, MAX_NAMED)} would {_EFFECTS[Harm.WITHOUT_DATA]}"
+    return text
+
+
+def _without_data(node: NodeCapacity) -> list[str]:
+    return ["/".join(outage.workload[1:]) for outage in node.services if outage.loses_data]
 
 
 def _effects(node: NodeCapacity) -> list[str]:
@@ -99,6 +105,7 @@ def _effects(node: NodeCapacity) -> list[str]:
     for outage in node.services:
         if effect := "fail" if outage.reason is Reason.JOB_FAILS else _EFFECTS.get(outage.harm):
             by_effect[effect].append("/".join(outage.workload[1:]))
+    by_effect[_EFFECTS[Harm.WITHOUT_DATA]] = _without_data(node)  # also those that are down first
     return [
         f"{plural(len(names), 'Job' if effect == 'fail' else 'service') if names[1:] else names[0]} would {effect}"
         for effect, names in by_effect.items()

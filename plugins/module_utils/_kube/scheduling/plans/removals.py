@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from math import inf
@@ -27,6 +28,7 @@ from .idle import IdleWorkloads
 TIGHT = "tight: "
 BOUNDS_PER_POD = 20  # So many bounds take as long as the simulation of one pod.
 READS_PER_POD = 100  # Each check reads all pods, and so many reads take as long, too.
+_NO_NODE = "{pods} would get no node"
 _DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reason
     (Outcome.UNREACHABLE, None): "it does not respond, so its drain hangs",
     (Outcome.MOVED, Reason.DATA_STAYS): "{pods} would start without the data in a hostPath",
@@ -35,8 +37,8 @@ _DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reaso
     (Outcome.LOST, None): "{pods} would be lost",
     (Outcome.STUCK, Reason.WEBHOOK): "a webhook would be down, so nothing would replace {pods}",
     (Outcome.STUCK, Reason.PREDECESSOR): "{pods} would wait for an earlier pod",
-    (Outcome.STUCK, None): "{pods} would get no node",
-    (Outcome.SWAPPED, None): "{pods} would get no node",
+    (Outcome.STUCK, None): _NO_NODE,
+    (Outcome.SWAPPED, None): _NO_NODE,
     (Outcome.BLOCKED, None): "a budget protects {pods}",  # A Pending replacement can be the cause of that.
 }
 _DRAIN_DOUBTS = {
@@ -116,11 +118,25 @@ class Removals:
         drains = rehearse_drains(self._scheduler, batches, returns=False, owners=self._owners)
         self._moved += sum(drain.evicted for drain in drains)
         affected = [pod for drain in drains[len(self._removed) :] for pod in drain.affected]
+        blocked = [pod for pod in affected if pod.outcome is Outcome.BLOCKED]  # They hide a part of the harm.
         for (outcome, reason), words in (*_DRAIN_OBJECTIONS.items(), *_DRAIN_DOUBTS.items()):
-            found = (pod for pod in affected if pod.outcome is outcome and reason in (None, pod.reason))
+            found = [pod for pod in affected if pod.outcome is outcome and reason in (None, pod.reason)]
+            if reason in (Reason.REJECTED, Reason.WEBHOOK):
+                workloads = {pod.workload for pod in found}
+                found += (pod for pod in blocked if pod.workload in workloads)
             if pods := {f"{pod.workload[1]}/{pod.name}" for pod in found}:
+                if blocked and words == _NO_NODE:
+                    pods = max(pods, self._pending_without_budgets(names), key=len)
                 return Objection(words.format(pods=one_or_count(pods)), (outcome, reason) in _DRAIN_OBJECTIONS)
         return None
+
+    def _pending_without_budgets(self, names: Sequence[str]) -> set[str]:
+        gone = self._cluster.with_names([*self._removed, *names])
+        with settled(self._scheduler, self._owners, gone):
+            queue = Queue(self._scheduler, self._owners)
+            with without_nodes(queue, gone, deleted=True) as after:
+                self._moved += after.displaced
+                return set(map(str, after.pending))
 
     def _loss_objection(self, names: Sequence[str]) -> Optional[Objection]:
         """The removal and each later loss must go well in the usual order of the pods, and then in bad ones.
@@ -184,16 +200,18 @@ class Removals:
                 continue
             after = simulate_loss(self._scheduler, self._owners, self._key, before.lost, risk)
             self._moved += after.displaced * len(after.by_order)
-            lost = " and ".join(before.lost)
+            loss = f"if {' and '.join(before.lost)} then {'fail' if before.lost[1:] else 'fails'}"
             stranded = _newly_stranded([before.always_unplaced], after.always_unplaced)
             certain = [pod for pod in stranded if not pod.is_unknown]
             if certain and is_usual:
-                return Objection(f"{one_or_count(set(map(str, certain)))} would then depend on {lost}")
+                lacks_node = all(pod.reason is Reason.UNSCHEDULABLE for pod in certain)
+                effect = f"get no node {loss}{_shortage(certain)}" if lacks_node else f"not be replaced {loss}"
+                return Objection(f"{one_or_count(set(map(str, certain)))} would {effect}")
             unlucky = (_newly_stranded([before.unplaced, *before.by_order], pods) for pods in after.by_order)
             if pods := certain or next(filter(None, unlucky), []):
-                return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may then depend on {lost}")
+                return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may get no node {loss}")
             if stranded:
-                doubt = Objection(f"{stranded[0]} may then depend on {lost}", is_certain=False)
+                doubt = Objection(f"{stranded[0]} may get no node {loss}", is_certain=False)
         return doubt
 
     def _still_possible(self, loss: Survival, rest: NodeSet) -> bool:
@@ -204,6 +222,16 @@ class Removals:
 def one_or_count(pods: Collection[str]) -> str:
     """Return the name of a single pod, or else a number such as `3 pods`."""
     return next(iter(pods)) if len(pods) == 1 else plural(len(pods), "pod")
+
+
+def _shortage(pods: Sequence[PodFate]) -> str:
+    """Return a text such as ` (too little cpu)`, if the nodes that the pods may use have no other obstacle."""
+    messages = {pod.message.partition("preemption:")[0] for pod in pods}
+    reasons = {each for message in messages for each in re.findall(r"[:,] \d+ (.+?)(?=, \d|\. |\.$)", message)}
+    obstacles = sorted(each for each in reasons if not re.search("taint|affinity/selector|unschedulable", each))
+    if not obstacles or not all(each.startswith("Insufficient ") for each in obstacles):
+        return ""
+    return f" (too little {' or '.join(each.removeprefix('Insufficient ') for each in obstacles)})"
 
 
 def _may_be_worse(before: Survival, risk: Risk) -> bool:

@@ -199,6 +199,31 @@ def test_the_closing_line_describes_one_loss():
     assert ["b", "a", "c", "d"] == [each["name"] for each in page_entry(table)["nodes"]]
 
 
+@pytest.mark.parametrize(
+    ("on", "ending"),
+    [
+        ("", f"if a fails, default/db would be down {UNTIL}, and default/db would start without data"),
+        (
+            "b",
+            f"if b fails, 2 services would be down {UNTIL}; after another failure, default/db would start without data",
+        ),
+    ],
+    ids=["the worst loss", "another loss"],
+)
+def test_the_closing_line_mentions_lost_data(on, ending):
+    others = [each for name in ("one", "two") if on for each in workload(name, on, kind="StatefulSet")]
+
+    text = verdict(check([*nodes("abcd"), *writer(kind="StatefulSet"), *others], survive=1).capacity)
+
+    assert ending == text[text.index("if ") :]
+
+
+def test_a_budget_does_not_hide_the_pods_whose_successors_admission_rejects():
+    objects = [*nodes("abc"), *workload("web", "aaa"), budget("web", maxUnavailable=1), QUOTA]
+
+    assert "no: admission would reject a successor of 3 pods" == removal(objects)
+
+
 def test_a_service_that_is_down_looks_worse_than_one_that_loses_a_replica():
     objects = [*nodes("abcd"), *workload("one", "a", kind="StatefulSet"), *workload("two", "bc", kind="StatefulSet")]
 
@@ -212,7 +237,11 @@ LEAVES_DATA = "no: default/db-0 would start without the data in a hostPath"
 DRAINS = {
     "a Job without retries": (job("a", backoffLimit=0), ERROR, "no: evicting default/train-0 would end a Job"),
     "one that has used them": (job("a", {"failed": 6}), ERROR, "no: evicting default/train-0 would end a Job"),
-    "one that needs its last retry": (job("a", backoffLimit=1), [], "no: default/train-0 would then depend on b"),
+    "one that needs its last retry": (
+        job("a", backoffLimit=1),
+        [],
+        "no: default/train-0 would not be replaced if b then fails",
+    ),
     "one that ignores evictions": (job("a", backoffLimit=0, podFailurePolicy=IGNORES_EVICTIONS), [], "yes"),
     "a later quota": ([*workload("web", "a"), QUOTA], ERROR, "no: admission would reject a successor of default/web-0"),
     "a webhook": (webhook("aa"), ERROR, "no: a webhook would be down, so nothing would replace 2 pods"),
@@ -339,7 +368,9 @@ def test_a_node_is_not_offered_if_the_rest_is_tight():
 
     table = check([*objects, *workload("api", "a", "2500m")], survive=1).capacity
 
-    assert ("tight: default/api-0 may then depend on a", []) == (table.nodes[3].reason, table.removable)
+    reason = "tight: default/api-0 may get no node if a then fails"
+    assert (reason, []) == (table.nodes[3].reason, table.removable)
+    assert f"no, {reason}" == styled_answers(table.nodes[3])[1][0]
 
 
 def test_an_important_pod_that_comes_late_may_preempt_one_that_cannot_move():
@@ -408,7 +439,7 @@ def test_the_table_cuts_no_sentence_and_no_name(tmp_path, capsys, monkeypatch):
     )
 
     assert "…" not in output
-    assert f"default/kube-prometheus-stack-grafana-0 would then depend on {names[1]}" in " ".join(output.split())
+    assert f"default/kube-prometheus-stack-grafana-0 would get no node if {names[1]} then" in " ".join(output.split())
 
 
 @pytest.mark.parametrize(("header", "says"), [([], True), ([snapshot_header(["Node", "Pod"], "1.34.3")], False)])
