@@ -160,6 +160,7 @@ class GateResult(NamedTuple):
     origin: str = ""  # for `capacity`: the name of the cluster, and the time of its state
     unchecked_templates: Sequence[UncheckedPods] = ()
     without_cluster: Sequence[Subject] = ()  # the owner of each pod template for which the gate had no nodes
+    unread_configuration: Sequence[str] = ()  # the required ConfigMaps and Secrets that only a live cluster can show
     dry_run_option: str = ""  # the option for a server-side dry run, unless the gate has sent one
     checked_alone: CheckedAlone = CheckedAlone()
     rendered_files: frozenset[str] = frozenset()  # Jinja templates. Their lines are those of the rendered text.

@@ -33,7 +33,7 @@ from .needed_kinds import with_forbidden_kinds
 from .other_workloads import blocked_workload_findings, unknown_successor_findings
 from .pod_answers import with_pod_answers
 from .stored_objects import as_stored, as_written
-from .unchecked import unchecked_successor_findings, with_unchecked_pods
+from .unchecked import unchecked_successor_findings, unread_configuration, with_unchecked_pods
 from .unknown_values import check_with_unknown_values
 from .validation import Validation, is_fully_validated
 from .workloads import with_workloads
@@ -203,6 +203,8 @@ def _builtin_checks(request: Request, validation: Validation) -> GateResult:
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
     result = with_unchecked_pods(with_pod_answers(with_causes(result, lint.findings)), request, paths)
+    if result.nodes and not request.options.cluster.live:
+        result = result._replace(unread_configuration=list(unread_configuration(context)))
     return result._replace(findings=with_fragments(result.findings, result.workloads, request.is_final))
 
 

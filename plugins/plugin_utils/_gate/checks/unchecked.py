@@ -11,7 +11,9 @@ from ....module_utils._kube.api.cel import INSTALL_RUNTIME, NO_RUNTIME
 from ....module_utils._kube.api.findings import CEL, NOTE, PODS, Finding, Skipped, Subject
 from ....module_utils._kube.api.unknown_pods import asks_for_resources, find_template_paths
 from ....module_utils._kube.api.workloads import TemplatePaths, api_group, pod_templates, template_source
+from ....module_utils._kube.lint.framework.context import CheckContext
 from ....module_utils._kube.lint.framework.objects import PATCH
+from ....module_utils._kube.lint.support.configuration import PUBLISHED, required_references
 from ....module_utils._kube.lint.support.messages import first_and_more
 from ....module_utils._kube.results.gate import GateResult, UncheckedPods, template_option
 from ....module_utils._kube.results.workload import subject_of
@@ -34,6 +36,14 @@ def with_unchecked_pods(result: GateResult, request: Request, paths: TemplatePat
     return result._replace(
         findings=[*result.findings, *(_finding(each, fix) for each in gaps)], unchecked_templates=unchecked
     )
+
+
+def unread_configuration(context: CheckContext) -> Iterator[str]:
+    """Yield the ConfigMaps and Secrets that a pod requires, and that neither the release nor the snapshot has."""
+    for workload in context.workloads:
+        for each in required_references(workload):
+            if each.name not in PUBLISHED and not context.exists(each.kind, workload.namespace, each.name):
+                yield f"{each.kind} {workload.namespace}/{each.name}"
 
 
 def unchecked_successor_findings(request: Request) -> Iterator[Finding]:

@@ -20,7 +20,7 @@ _PHRASES = {"not-asked": "the API server was not asked about", "unknown": "not f
 def limits(result: GateResult) -> list[str]:
     """Return a phrase for each part of the manifests that was not checked, and that is no gap."""
     findings = [each for each in (*result.findings, *result.known_findings) if not each.is_waived]
-    phrases = [_scheduling(result), _custom_pods(result), *_admission(result, findings)]
+    phrases = [_scheduling(result), _custom_pods(result), _configuration(result), *_admission(result, findings)]
     for rule, phrase in _PHRASES.items():
         titles = [each.object.title for each in findings if each.rule == rule and not each.is_gap]
         if titles:
@@ -50,6 +50,11 @@ def _scheduling(result: GateResult) -> str:
         return ""
     some = f" for {plural(len(result.without_cluster), 'pod template')}" if result.nodes else ""
     return f"scheduling not checked{some} without a cluster"
+
+
+def _configuration(result: GateResult) -> str:
+    names = list(dict.fromkeys(result.unread_configuration))
+    return f"{first_and_more(names)} not checked without the live cluster" if names else ""
 
 
 def _custom_pods(result: GateResult) -> str:

@@ -63,6 +63,25 @@ def test_the_last_line_names_the_webhooks_that_match_and_the_option_that_asks_th
     assert (0, f"{asked})") == (code, lines[-1].partition("; webhooks not asked: ")[2])
 
 
+@pytest.mark.parametrize(
+    ("reference", "release", "cluster", "says"),
+    [
+        ({"name": "settings"}, [], [], True),
+        ({"name": "settings"}, [], None, False),
+        ({"name": "settings"}, [CONFIG], [], False),
+        ({"name": "settings"}, [], [CONFIG], False),
+        ({"name": "settings", "optional": True}, [], [], False),
+        ({"name": "kube-root-ca.crt"}, [], [], False),
+    ],
+    ids=["outside", "no cluster", "in the release", "in the snapshot", "optional", "in every namespace"],
+)
+def test_the_last_line_names_a_config_map_that_the_snapshot_lacks(check, reference, release, cluster, says):
+    code, lines = check([app(pod={"volumes": [{"name": "settings", "configMap": reference}]}), *release], cluster)
+
+    assert (0, says) == (code, "without the live cluster" in lines[-1])
+    assert says == lines[-1].endswith("; ConfigMap default/settings not checked without the live cluster)")
+
+
 def test_the_last_line_names_a_pod_whose_placement_is_unknown(check):
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
 
