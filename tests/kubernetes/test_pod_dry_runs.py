@@ -322,6 +322,27 @@ def test_a_note_names_an_added_container_and_no_lint_rule_complains(space):
     assert [note] * len(kinds) == [(each["rule"], each["message"]) for each in result["findings"]]
 
 
+def test_an_unchanged_release_gets_the_same_note_about_its_added_container(space):
+    space.behave(inject)
+    first = space.deploy(app())
+    scheduled(space.client, space.pods())
+
+    second = space.deploy(app())
+
+    assert [["pod-changed"]] * 2 == [[each["rule"] for each in result["findings"]] for result in (first, second)]
+
+
+def test_a_dry_run_does_not_advise_a_dry_run(space):
+    volumes = [{"name": "settings", "configMap": {"name": "settings"}}]
+    release = manifest("ServiceAccount", "new"), app(pod={"serviceAccountName": "new", "volumes": volumes})
+
+    report = space.command(*release)
+
+    fixes = [each["fix"] for each in report["findings"] if each["rule"] == "admission-not-checked"]
+    assert ["after the apply, check that the pods are created"] == fixes
+    assert "without the live cluster" not in space.deploy(*release, check=True)["msg"]
+
+
 def test_a_pod_that_admission_leaves_alone_gets_no_finding(space):
     term = {"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": "web"}}}
     term["matchLabelKeys"] = ["pod-template-hash"]

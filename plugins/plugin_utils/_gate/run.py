@@ -19,6 +19,7 @@ from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.manifests import source_name
 from ...module_utils._input.text import decode
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
+from ...module_utils._kube.lint.support.messages import ASK_THE_SERVER
 from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT, GateResult, ReleaseResult
 from ...module_utils._kube.results.schedule import MAX_DRAWN
@@ -90,7 +91,9 @@ def run_gate(
         send, dry_runs = _with_dry_runs(send, options)
     result = run_checks(request, date.today(), dry_runs)
     result = result._replace(server=server, origin=_origin(request) if result.capacity else "")
-    if not dry_runs:
+    if dry_runs:
+        result = result._replace(findings=list(map(_after_dry_run, result.findings)))
+    else:
         result = result._replace(dry_run_option=_dry_run_option(options, is_command=bool(flags)))
     if options.state == PRESENT:
         result = result.with_findings(delete_hook_findings(result.documents, result.namespace))
@@ -112,6 +115,14 @@ def run_gate(
     if sent is not None:
         warnings += map(gap_text, result.skipped_gaps)
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
+
+
+def _after_dry_run(finding: Finding) -> Finding:
+    """Another dry run cannot answer what this one has left open."""
+    if finding.fix != ASK_THE_SERVER:
+        return finding
+    for_pods = finding.skipped and finding.skipped.for_pods
+    return finding._replace(fix="after the apply, check that the pods are created" if for_pods else "")
 
 
 def _dry_run_option(options: GateOptions, is_command: bool) -> str:

@@ -37,7 +37,7 @@ def check(context: CheckContext) -> Diagnostics:
             continue
         own_names = {container.get("name") for _path, container in workload.containers}
         own = [owner for owner in culprits if owner.value.get("name") in own_names]
-        if context.admitted_pod(workload) and not context.updates.old_pods(workload.ref):
+        if context.admitted_pod(workload):
             culprits = own  # The note about the dry run names the other containers, and the class.
         if not culprits:
             continue

@@ -14,6 +14,7 @@ from ...api.selectors import Selector, selector_text
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
 
+ASK_THE_SERVER = "ask the API server with a server-side dry run"
 # These limits keep the cost of a hint independent of the size of the input.
 _MAX_NAMESPACES = 20
 _NEIGHBORS = 2
@@ -111,4 +112,4 @@ def _closest_workload(context: CheckContext, namespace: str, selector: Selector)
 
 def ask_the_server(reason: str) -> str:
     """Return the fix for something that the gate has not evaluated for this reason."""
-    return INSTALL_RUNTIME if reason == NO_RUNTIME else "ask the API server with a server-side dry run"
+    return INSTALL_RUNTIME if reason == NO_RUNTIME else ASK_THE_SERVER
