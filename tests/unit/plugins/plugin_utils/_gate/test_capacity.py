@@ -274,8 +274,10 @@ def test_the_table_follows_the_zones(gate):
         "a     x     25%  8%      all pods get a node              yes",
         "b     x     25%  8%      all pods get a node              yes",
         "c     x     0%   0%      all pods get a node              yes",
-        "d     y     25%  8%      all pods get a node              "
-        "no: default/web-2 would get no node if x then fails (too",
+        (
+            "d     y     25%  8%      all pods get a node              "
+            "no: default/web-2 would get no node if x then fails (too"
+        ),
         "                                                          little cpu)",
         "e     -     0%   0%      not checked: it lacks the label  yes",
     ]
