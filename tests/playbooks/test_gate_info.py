@@ -29,6 +29,7 @@ CALLS = {
     "a credential": f"schedule_info: {{definition: {POD}, snapshot: [examples/gate/nodes.yml], api_key: node-1}}",
 }
 ALWAYS_AS_MODULE = ("a wrong option", "a credential")
+OF_ANSIBLE = dict.fromkeys(("ansible_parsed", "invocation"))  # Ansible adds these to the result of every module.
 PLAY = """
 - hosts: all
   gather_facts: false
@@ -76,7 +77,7 @@ def test_results_and_errors_are_the_same_without_a_module(project):
     )
     packed = modules_packed(project, PLAY % ("\n".join(tasks), ", ".join(names)))
     own, other = (
-        {name: {**result, "invocation": None} for name, result in zip(CALLS, results, strict=True)}
+        {name: {**result, **OF_ANSIBLE} for name, result in zip(CALLS, results, strict=True)}
         for results in (json.loads((project / f"{host}.json").read_text()) for host in ("own", "other"))
     )
 
