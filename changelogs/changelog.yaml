@@ -457,9 +457,9 @@ releases:
         - Cluster operators, before you run ``site`` - Expect an update to containerd
           2.4.4 and etcd 3.6.18, one node at a time. To keep your versions, set ``container_runtime_version``
           and ``etcd_version`` in the inventory.
-        - Cluster operators, before you run ``site`` - If a registry redirects from HTTPS
-          to HTTP, or to another class of non-public addresses, follow "A registry that
-          redirects" in ``docs/mirrors.md``. containerd 2.4.4 refuses these redirects.
+        - Cluster operators, before you run ``site`` - If a registry redirects from
+          HTTPS to HTTP, or to another class of non-public addresses, follow "A registry
+          that redirects" in ``docs/mirrors.md``. containerd 2.4.4 refuses these redirects.
           That affects Alibaba Cloud's Enterprise registry inside a VPC.
         - Cluster operators, before you run ``site`` - If a variable of the collection
           has one value in the inventory, and another in ``group_vars`` or ``host_vars``
@@ -519,13 +519,13 @@ releases:
         - Gate users, new errors - A pod of another scheduler, such as Volcano, is
           rejected if it is larger than each node, and no autoscaler can add a larger
           node. Lower its requests, or add a larger node.
-        - Gate users, new errors - In the job of an operator, a count that is not an
-          integer, such as a quoted ``replicas``, is an error. Write the count as an
-          integer. The gate used to assume the default count.
-        - Gate users, new errors - With a live cluster, the gate reports a key that a pod
-          needs but a ConfigMap or Secret of the cluster lacks. It also reports a change
-          of an immutable ConfigMap or Secret. Correct your manifests. The gate does not
-          keep the values that it reads.
+        - Gate users, new errors - In the job of an operator, a count that is not
+          an integer, such as a quoted ``replicas``, is an error. Write the count
+          as an integer. The gate used to assume the default count.
+        - Gate users, new errors - With a live cluster, the gate reports a key that
+          a pod needs but a ConfigMap or Secret of the cluster lacks. It also reports
+          a change of an immutable ConfigMap or Secret. Correct your manifests. The
+          gate does not keep the values that it reads.
         - Gate users, new errors - ``--drain`` reports ``drain-loses-pod`` if a ResourceQuota
           would reject the replacement of an evicted pod. Raise the quota before the
           drain. Simulated node failures count the quotas, too. The replacement has
@@ -555,12 +555,12 @@ releases:
           because it would read the file without rendering it. Pass the file in the
           option ``template`` of ``manifest``. If the file is a plain manifest, rename
           it.
-        - Gate users, webhooks - With a server-side dry run, your policy now checks the
-          pod that the API server returns. So its rules also see the containers, requests
-          and images that a webhook adds or changes. Before you update a pipeline, try the
-          new version with ``--dry-run=server``, or run ``manifest`` with ``--check``. If
-          an injected container violates a rule, configure its webhook, or narrow the
-          rule.
+        - Gate users, webhooks - With a server-side dry run, your policy now checks
+          the pod that the API server returns. So its rules also see the containers,
+          requests and images that a webhook adds or changes. Before you update a
+          pipeline, try the new version with ``--dry-run=server``, or run ``manifest``
+          with ``--check``. If an injected container violates a rule, configure its
+          webhook, or narrow the rule.
         - Playbook authors, ``manifest`` - If you read ``eviction``, ``objects``,
           ``placements``, ``pods``, ``rollouts`` or ``survival`` after a failed task,
           list them in ``return_values``. A failed task no longer returns them by
@@ -724,16 +724,15 @@ releases:
           new kubelet. The node's pods keep running while its static pods are upgraded.
       release_summary: The gate now says what it has not checked, checks pods as your
         webhooks change them, and counts ResourceQuotas in drains and node failures.
-        ``manifest`` takes Jinja templates. ``backup`` also sends the volumes
-        to their repositories, and
-        ``upgrade`` drains each control plane node only once for each version. The
-        default versions are Kubernetes 1.37.4, containerd 2.4.4 and etcd 3.6.18,
-        and the controller needs ansible-core 2.20 or newer. Before you update from
-        0.10.0, follow the upgrade steps below; ``docs/support.md`` has the commands
-        for the update. Each step begins with who must act. Cluster operators run
-        playbooks such as ``site``, and playbook authors use the modules in their
-        own tasks. Gate users run the gate, which checks manifests in the command
-        ``kubectl-gate``, in the module ``manifest`` and for the add-ons.
+        ``manifest`` takes Jinja templates. ``backup`` also sends the volumes to their
+        repositories, and ``upgrade`` drains each control plane node only once for
+        each version. The default versions are Kubernetes 1.37.4, containerd 2.4.4
+        and etcd 3.6.18, and the controller needs ansible-core 2.20 or newer. Before
+        you update from 0.10.0, follow the upgrade steps below; ``docs/support.md``
+        has the commands for the update. Each step begins with who must act. Cluster
+        operators run playbooks such as ``site``, and playbook authors use the modules
+        in their own tasks. Gate users run the gate, which checks manifests in the
+        command ``kubectl-gate``, in the module ``manifest`` and for the add-ons.
       security_fixes:
         - addons - ``local-path`` is 0.0.39, which has newer libraries.
         - container_runtime - the default containerd is 2.4.4. It fixes three CVEs,
@@ -748,8 +747,12 @@ releases:
         - node_labels, schedule_info, snapshot - ``-vvv`` no longer shows the password
           of ``proxy``, or the ``env`` and ``args`` of an inline kubeconfig's ``exec``.
           ``invocation`` now omits the options for cluster access.
+        - node_labels, schedule_info, snapshot - with ansible-core 2.22, the output
+          masks the credentials of an inline ``kubeconfig`` wherever they appear in
+          a result.
     fragments:
       - 0.11.0.yml
+      - mask.yml
     release_date: '2027-01-09'
   0.9.0:
     changes:

@@ -41,7 +41,7 @@ def run(
     shell: Callable[..., AnsibleModule] = partial(_DiscreetModule, names) if secrets or hidden else AnsibleModule
     module = shell(argument_spec=dict(argument_spec), supports_check_mode=True, **constraints)
     if secrets:
-        module.no_log_values |= secrets(module.params)
+        _mask(module, secrets(module.params))
     host = _host(module, lambda text: module.warn(escaped(text)), check_mode=module.check_mode, diff_mode=module._diff)
     host.progress = Progress.from_json(os.environ.get(PROGRESS, ""))
     result = execute(work, host, module.params)
@@ -51,6 +51,12 @@ def run(
         module.fail_json(**printable(result))
     # Ansible shows the options only with -vvv. They can list all hosts, which the controller would parse for each.
     module.exit_json(**result, **({} if module._verbosity >= 3 else {"invocation": {}}))
+
+
+def _mask(module: AnsibleModule, values: set[str]) -> None:
+    """From 2.22 on, ansible-core ignores `no_log_values`, and masks what a validator has seen in a `no_log` option."""
+    module.no_log_values |= values
+    ArgumentSpecValidator({"values": {"type": "list", "no_log": True}}).validate({"values": sorted(values)})
 
 
 class _UnloggedModule(AnsibleModule):

@@ -59,14 +59,19 @@ def project(tmp_path_factory):
     return directory
 
 
-def modules_packed(project, play, *arguments):
-    """Run a play from another directory, and return how often Ansible has packed an info module."""
+def output_of(project, play, *arguments):
+    """Run a play from another directory."""
     (project / "play.yml").write_text(play)
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     env.update(ANSIBLE_COLLECTIONS_PATH=str(project), ANSIBLE_PIPELINING="yes")
     argv = [sys.executable, "-m", "ansible.cli.playbook", "-vvv", "-i", project / "hosts", project / "play.yml"]
-    output = subprocess.check_output([*argv, *arguments], env=env, cwd="/", input="", text=True)
-    return sum(line.startswith("Using module file") and "_info.py" in line for line in output.splitlines())
+    return subprocess.check_output([*argv, *arguments], env=env, cwd="/", input="", text=True)
+
+
+def modules_packed(project, play, *arguments):
+    """Run a play, and return how often Ansible has packed an info module."""
+    lines = output_of(project, play, *arguments).splitlines()
+    return sum(line.startswith("Using module file") and "_info.py" in line for line in lines)
 
 
 def test_results_and_errors_are_the_same_without_a_module(project):
@@ -84,8 +89,17 @@ def test_results_and_errors_are_the_same_without_a_module(project):
     assert other == own
     assert list(CALLS)[-4:-1] == [name for name, result in own.items() if result["failed"]]
     assert own["a warning"]["warnings"]
-    assert "node-1" not in str(own["a credential"])
     assert len(CALLS) + len(ALWAYS_AS_MODULE) == packed
+
+
+def test_the_output_masks_a_credential_wherever_the_result_has_its_text(project):
+    access = "api_key: node-1, kubeconfig: {users: [{name: u, user: {token: node-2}}]}"
+    call = f"quorum.kube.schedule_info: {{definition: {POD}, snapshot: [examples/gate/nodes.yml], {access}}}"
+
+    output = output_of(project, f"[{{hosts: own, gather_facts: false, tasks: [{{{call}}}]}}]")
+
+    assert "master-1" in output
+    assert [] == [name for name in ("node-1", "node-2") if name in output]
 
 
 def test_the_delegate_and_async_decide_where_the_module_runs(project):
