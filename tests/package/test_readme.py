@@ -51,7 +51,8 @@ def test_the_first_block_installs_all_that_the_playbooks_need(tmp_path, release)
     if release == "bookworm":  # uv would download a Python from GitHub, and the tests use only package registries.
         install = [sys.executable, ROOT / "tests/assets/install_python.py", "3.14", tmp_path / "python"]
         subprocess.run(install, check=True)
-        hooks += ["copy-in python /opt", 'ln -s /opt/python/bin/python3.14 "$1/usr/local/bin/"']
+        hooks += [f'mkdir -p "$1{tmp_path}"', f"copy-in python {tmp_path}"]  # It works only at its own path.
+        hooks.append(f'ln -s {tmp_path}/python/bin/python3.14 "$1/usr/local/bin/"')
     hooks += [
         "upload /etc/hosts /etc/hosts",
         f"upload {certificates} /registries.crt",

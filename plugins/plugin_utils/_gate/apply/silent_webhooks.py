@@ -112,8 +112,11 @@ class SilentWebhooks:
         errors = list(map(self._error_for, objects))
         answers = iter(send([each for each, error in zip(objects, errors, strict=True) if not error], options, True))
         for each, error in zip(objects, errors, strict=True):
-            result = each._replace(error=error) if error else next(answers)
-            if not error and result.error and timed_out_webhook(result.error.message):
+            if error:
+                yield each._replace(error=error)
+                continue
+            result = next(answers)  # pylint: disable=stop-iteration-return  # Each sent object has one answer.
+            if result.error and timed_out_webhook(result.error.message):
                 if not self.should_repeat(result.error.message, each.manifest, each.subject.namespace):
                     yield result
                 return
