@@ -264,6 +264,8 @@ runpy.run_module("ansible_collections.quorum.kube.plugins.modules.{module}", run
 
     code, output = run(clusters, tmp_path, sys.executable, "-c", script, str(arguments))
 
+    # From 2.22 on, this key tells the controller what to mask. The controller removes the key from the result.
+    output = re.sub(r'"_ansible_new_secrets": \[[^]]*]', "", output)
     user = content["users"][0]["user"]
     assert (0, False, False) == (code, user["token"] in output, user["client-key-data"][:80] in output), output[-500:]
 
