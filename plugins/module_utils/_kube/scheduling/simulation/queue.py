@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Generator, Iterator
+from hashlib import sha256
 from typing import Any, Optional
 
 from ...api.workloads import WorkloadKey
@@ -139,6 +140,9 @@ class Queue:
             cluster.place(self._on_lost_nodes[-1], number)
             if fate.reason is Reason.NODE_DELETION:
                 self._awaiting_deletion[self.successors[pod]] = fate
+        for pod, _number in sorted(lost, key=lambda each: _arrival(each[0].pod_info, nodes)):
+            if successor := self.successors.get(pod):
+                self.pending[successor] = self.pending.pop(successor)
 
     def release(self) -> None:
         """Remove the pods of the lost nodes, as the deletion of a Node or the taint out-of-service does."""
@@ -246,6 +250,13 @@ class Queue:
         for victim in sorted(victims, key=str):
             self.replace(victim)
         return True
+
+
+def _arrival(info: PodInfo, lost: NodeSet) -> bytes:
+    """Return a key that shuffles the pods of each loss anew. It reads what they ask for, so that no name decides."""
+    rules = (info.required_nodes, info.tolerations, info.affinity, info.anti_affinity, info.spread, info.claim_names)
+    shape = sorted(info.requests.items()), sorted(info.node_selector.items()), [len(each or ()) for each in rules]
+    return sha256(f"{lost:x} {shape}".encode()).digest()
 
 
 def doubt(result: SchedulingResult) -> Optional[Fate]:

@@ -190,7 +190,7 @@ def simulate_loss(
             by_order.append(other.pending)
             if by_order[-1] and not unlucky:
                 unlucky = other.fates(explain)
-    if any(by_order) and not all(by_order):  # The first order follows the names, so prefer the result of another one.
+    if any(by_order) and not all(by_order):  # The first order is arbitrary, so prefer the result of another one.
         fates = [
             pod._replace(message=UNLUCKY + pod.message, cause=pod.cause and UNLUCKY + pod.cause)
             if pod.reason is Reason.UNSCHEDULABLE

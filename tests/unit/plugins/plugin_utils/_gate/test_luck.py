@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+import json
 import random
+import re
 import sys
 from collections import Counter, defaultdict
 
+import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.queue import Queue
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.successors import Owners
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.survival import without_nodes
@@ -72,6 +75,23 @@ def test_the_offered_nodes_strand_a_pod_in_at_most_one_loss_of_a_hundred():
 
     assert counts["losses"] > 200
     assert counts["stranding"] <= counts["losses"] / 100
+
+
+@pytest.mark.parametrize("seed", [0, 9, 14, 82])
+def test_other_names_of_the_workloads_change_no_result_of_a_loss(seed):
+    rng = random.Random(seed)
+    nodes, objects = half_full_cluster(rng)
+    used = Counter()
+    for spec in (each["spec"] for each in objects if each["kind"] == "Pod"):
+        used[spec["nodeName"]] += int(spec["containers"][0]["resources"]["requests"]["cpu"].removesuffix("m"))
+    for each in nodes:
+        free = rng.choice((250, 500, 1000, 1500, 2000, 3000))
+        each["status"]["allocatable"]["cpu"] = f"{used[each['metadata']['name']] + free}m"
+    renamed = json.loads(re.sub(r'(?<="w)\d+', lambda digits: digits[0][::-1], json.dumps(objects)))
+
+    first, second = (check([*nodes, *each], survive=1).capacity.nodes for each in (objects, renamed))
+
+    assert [(row.survives, row.tight) for row in first] == [(row.survives, row.tight) for row in second]
 
 
 if __name__ == "__main__":
