@@ -241,7 +241,7 @@ class Removal(Event):
         refused = [name for name in rows if name not in offered and not self._has_data(past, name)]
         node = choose(past, offered, refused if offered or refused else list(rows))
         reason = rows[node]["reason"]
-        later = re.findall(r"would .* if \w+-(n\d+) then", reason) or [name for name in rows if name != node]
+        later = re.findall(r"would depend on \w+-(n\d+),", reason) or [name for name in rows if name != node]
         return Answer(YES if node in offered else NO, reason, node, reason.startswith("tight:"), later_losses=later)
 
     def happen(self, pasts: Sequence[Past], answers: Sequence[Answer]) -> list[Outcome]:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from math import inf
@@ -15,7 +14,9 @@ from ...._base.text import plural
 from ...api.workloads import WorkloadKey
 from ..cluster.node_data import claimed_volumes, finished_writers
 from ..cluster.node_set import NodeSet, node_count, node_numbers
-from ..results.scheduler import Scheduler
+from ..plugins import node_affinity, node_unschedulable, taint_toleration
+from ..plugins.node_resources_fit import REASON_INSUFFICIENT
+from ..results.scheduler import Scheduler, SchedulingResult
 from ..simulation.drains import Outcome, in_batches, rehearse_drains
 from ..simulation.orders import bad_order, other_orders
 from ..simulation.queue import Queue
@@ -29,6 +30,7 @@ TIGHT = "tight: "
 BOUNDS_PER_POD = 20  # So many bounds take as long as the simulation of one pod.
 READS_PER_POD = 100  # Each check reads all pods, and so many reads take as long, too.
 _NO_NODE = "{pods} would get no node"
+_SELECTING_FILTERS = (node_affinity.FILTER.name, node_unschedulable.FILTER.name, taint_toleration.FILTER.name)
 _DRAIN_OBJECTIONS = {  # the most lasting first; None stands for any other reason
     (Outcome.UNREACHABLE, None): "it does not respond, so its drain hangs",
     (Outcome.MOVED, Reason.DATA_STAYS): "{pods} would start without the data in a hostPath",
@@ -198,15 +200,19 @@ class Removals:
             self._moved += 1
             if not _may_be_worse(before, risk):
                 continue
-            after = simulate_loss(self._scheduler, self._owners, self._key, before.lost, risk)
+            after = simulate_loss(self._scheduler, self._owners, self._key, before.lost, risk, _short_resources)
             self._moved += after.displaced * len(after.by_order)
-            loss = f"if {' and '.join(before.lost)} then {'fail' if before.lost[1:] else 'fails'}"
+            lost = " and ".join(before.lost)
+            loss = f"if {lost} then {'fail' if before.lost[1:] else 'fails'}"
             stranded = _newly_stranded([before.always_unplaced], after.always_unplaced)
             certain = [pod for pod in stranded if not pod.is_unknown]
             if certain and is_usual:
-                lacks_node = all(pod.reason is Reason.UNSCHEDULABLE for pod in certain)
-                effect = f"get no node {loss}{_shortage(certain)}" if lacks_node else f"not be replaced {loss}"
-                return Objection(f"{one_or_count(set(map(str, certain)))} would {effect}")
+                effect = (
+                    "get no node" if {pod.reason for pod in certain} == {Reason.UNSCHEDULABLE} else "not be replaced"
+                )
+                failure = "they fail" if before.lost[1:] else "it fails"
+                pods_text = one_or_count(set(map(str, certain)))
+                return Objection(f"{pods_text} would depend on {lost}, and {effect} if {failure}{_shortage(certain)}")
             unlucky = (_newly_stranded([before.unplaced, *before.by_order], pods) for pods in after.by_order)
             if pods := certain or next(filter(None, unlucky), []):
                 return Objection(f"{TIGHT}{one_or_count(set(map(str, pods)))} may get no node {loss}")
@@ -224,14 +230,18 @@ def one_or_count(pods: Collection[str]) -> str:
     return next(iter(pods)) if len(pods) == 1 else plural(len(pods), "pod")
 
 
+def _short_resources(result: SchedulingResult) -> str:
+    """Return the resources that a pod lacks, separated by spaces, if its nodes have no other obstacle."""
+    resources = {REASON_INSUFFICIENT.format(resource=name): name for name in result.cycle.pod_info.requests}
+    reasons = {status.reason for plugin, status in result.fit.failures if plugin not in _SELECTING_FILTERS}
+    return " ".join(resources[reason] for reason in reasons) if reasons <= resources.keys() else ""
+
+
 def _shortage(pods: Sequence[PodFate]) -> str:
-    """Return a text such as ` (too little cpu)`, if the nodes that the pods may use have no other obstacle."""
-    messages = {pod.message.partition("preemption:")[0] for pod in pods}
-    reasons = {each for message in messages for each in re.findall(r"[:,] \d+ (.+?)(?=, \d|\. |\.$)", message)}
-    obstacles = sorted(each for each in reasons if not re.search("taint|affinity/selector|unschedulable", each))
-    if not obstacles or not all(each.startswith("Insufficient ") for each in obstacles):
+    """Return a text such as ` (too little cpu)`, if each pod has the cause of `_short_resources`."""
+    if not all(pod.cause for pod in pods):
         return ""
-    return f" (too little {' or '.join(each.removeprefix('Insufficient ') for each in obstacles)})"
+    return f" (too little {' or '.join(sorted({name for pod in pods for name in pod.cause.split()}))})"
 
 
 def _may_be_worse(before: Survival, risk: Risk) -> bool:

@@ -85,7 +85,8 @@ m     0%   0%      the control plane stops  no: the control plane
 
 The cluster depends on 2 of its 5 nodes: if a fails, default/db would stay down. Pods request 27% of its CPU and 8% of
 its memory.
-c can be removed, but not also d: default/web-1 would get no node if b then fails (too little cpu). To check that:
+c can be removed, but not also d: default/web-1 would depend on b, and get no node if it fails (too little cpu). To
+check that:
   kubectl gate --snapshot cluster.json --survive 1 --drain c --drain-remove
 
 gate: accepted (1 warning)
@@ -109,11 +110,11 @@ def test_the_printed_command_shows_the_table_after_the_removal(gate):
     ("objects", "answer"),
     [
         ([*nodes("abc"), *workload("web", "a")], "yes"),
-        ([*nodes("ab"), *workload("web", "aab")], "no: 3 pods would get no node if b then fails"),
+        ([*nodes("ab"), *workload("web", "aab")], "no: 3 pods would depend on b, and get no node if it fails"),
         ([*nodes("ab"), *workload("web", "ab", "3")], "no: default/web-0 would get no node"),
         (
             [*nodes("abc"), *workload("web", "ab", **rule("podAntiAffinity", "web"))],
-            "no: default/web-1 would get no node if b then fails",
+            "no: default/web-1 would depend on b, and get no node if it fails",
         ),
         ([*nodes("abc"), *workload("web", "a"), budget("web", minAvailable=1)], "no: a budget protects default/web-0"),
         ([*nodes("abc"), bare(READY)], "no: default/x would be lost"),
@@ -132,7 +133,7 @@ def test_the_printed_command_shows_the_table_after_the_removal(gate):
         ([*nodes("abc"), *workload("web", "a", schedulerName="volcano")], "unknown: default/web-0 may get no node"),
         (
             [*nodes("abc"), DEAD, *workload("web", "bcx", "1500m")],
-            "no: default/web-2 would get no node if b then fails (too little cpu)",
+            "no: default/web-2 would depend on b, and get no node if it fails (too little cpu)",
         ),
         ([*nodes("a"), DEAD], "no: too few nodes would be left"),
         (
@@ -276,9 +277,9 @@ def test_the_table_follows_the_zones(gate):
         "c     x     0%   0%      all pods get a node              yes",
         (
             "d     y     25%  8%      all pods get a node              "
-            "no: default/web-2 would get no node if x then fails (too"
+            "no: default/web-2 would depend on x, and get no node if it"
         ),
-        "                                                          little cpu)",
+        "                                                          fails (too little cpu)",
         "e     -     0%   0%      not checked: it lacks the label  yes",
     ]
     assert "The cluster survives the loss of any zone." in output

@@ -11,6 +11,7 @@ import random
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object, snapshot_header
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation import queue
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.cli import command
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.capacity import answers as styled_answers
 from ansible_collections.quorum.kube.plugins.plugin_utils._gate.reports.capacity import page_entry, verdict
@@ -240,7 +241,7 @@ DRAINS = {
     "one that needs its last retry": (
         job("a", backoffLimit=1),
         [],
-        "no: default/train-0 would not be replaced if b then fails",
+        "no: default/train-0 would depend on b, and not be replaced if it fails",
     ),
     "one that ignores evictions": (job("a", backoffLimit=0, podFailurePolicy=IGNORES_EVICTIONS), [], "yes"),
     "a later quota": ([*workload("web", "a"), QUOTA], ERROR, "no: admission would reject a successor of default/web-0"),
@@ -439,7 +440,7 @@ def test_the_table_cuts_no_sentence_and_no_name(tmp_path, capsys, monkeypatch):
     )
 
     assert "…" not in output
-    assert f"default/kube-prometheus-stack-grafana-0 would get no node if {names[1]} then" in " ".join(output.split())
+    assert f"default/kube-prometheus-stack-grafana-0 would depend on {names[1]}, and" in " ".join(output.split())
 
 
 @pytest.mark.parametrize(("header", "says"), [([], True), ([snapshot_header(["Node", "Pod"], "1.34.3")], False)])
@@ -584,7 +585,8 @@ def generated(seed, rename=str):
 
 
 @pytest.mark.parametrize("seed", range(25))
-def test_a_drain_and_a_loss_strand_the_same_pods_without_budgets_and_spreads(seed):
+def test_a_drain_and_a_loss_strand_the_same_pods_without_budgets_and_spreads(seed, monkeypatch):
+    monkeypatch.setattr(queue, "_arrival", lambda *_shape: 0)  # A drain evicts in the order of the names.
     objects = generated(seed)
 
     for loss in check(objects, survive=1).survival:
