@@ -59,8 +59,8 @@ options:
   hugepages:
     description:
       - Memory that is reserved as huge pages. Kubernetes 1.37 and later subtract this amount from V(memory.available).
-      - Set this option only to predict for such a version with values that an older kubelet has observed. The values
-        of a newer kubelet already exclude the huge pages.
+      - Set this option only if you predict for 1.37 or later, and the observed values come from an older kubelet. The
+        values of a newer kubelet already exclude the huge pages.
     type: str
   conditions:
     description: Node conditions for RV(admission). Each is V(MemoryPressure), V(DiskPressure) or V(PIDPressure).
@@ -98,7 +98,8 @@ options:
     type: dict
 notes:
   - Finished pods are ignored. Where the kubelet's order is unspecified, pods and signals keep the order of the input.
-  - The kubelet reclaims disk space from images first, and reevaluates the signals after each eviction.
+  - A real kubelet can evict fewer pods. It first reclaims disk space from images, and checks the signals again after
+    each eviction.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

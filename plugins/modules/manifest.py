@@ -13,8 +13,8 @@ author:
   - The quorum.kube authors (@quorum-kube)
 description:
   - Checks all manifests together for validity, QoS class, scheduling, relations between objects, and a policy.
-  - With O(state=gated), also finds Helm charts, kustomizations, and the releases that Flux or Argo CD declare. The
-    module checks each of these releases.
+  - With O(state=gated), also searches O(src) for Helm charts, kustomizations, and the releases that Flux or Argo CD
+    declare. The module checks each of these releases.
   - To apply, runs a server-side dry run, applies server-side in dependency order, and waits for the rollout.
   - If a check or the dry run finds an error, the task fails and changes nothing.
 options:
@@ -124,7 +124,7 @@ options:
   server_side:
     description:
       - Whether you deploy with C(kubectl apply --server-side). The gate then checks for conflicts between field
-        managers, and does not check the size limit of 256 KiB.
+        managers, and does not check the limit of 256 KiB for the annotation in which kubectl saves each object.
       - Requires O(state=gated). O(state=present) always applies server-side.
     type: bool
     default: false
@@ -148,7 +148,7 @@ options:
     description:
       - Name under which O(chart) is installed.
       - Without this option, the gate guesses the name. The guessed name can cause an error, such as an object name that
-        is too long. If a shorter release name avoids the error, the gate reports a note instead.
+        is too long. The gate then tries a shorter name. If that name causes no error, the gate reports only a note.
     type: str
   config:
     description:
@@ -280,8 +280,8 @@ notes:
   - As in M(ansible.builtin.copy), a relative input comes from the role's C(files), or from the playbook's directory.
     O(report) and O(chart_cache) are relative to the playbook's directory.
   - To apply, you need the verbs C(get), C(list), C(patch) and C(create) on the objects.
-  - The dry run sends all objects. The task reports a change if a stored object differs afterward, even if only the
-    order of a list differs.
+  - The dry run sends all objects. The task reports a change if the apply changes an object in the cluster. Another
+    order of a list counts as a change.
   - O(kubernetes_version) defaults to the version of the cluster or snapshot.
   - If the Kubernetes version is newer than the gate knows, the gate warns, and uses the rules of the newest version.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.

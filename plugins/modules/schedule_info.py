@@ -54,7 +54,8 @@ notes:
     applies to preemption.
   - If the number of nodes times the number of pods exceeds 20,000, only some results list the nodes by name. The
     result of a pod that does not fit always lists the nodes. The result of a workload's first replica lists the nodes,
-    until these results together reach 20,000 nodes. See RV(results[].nodes_listed).
+    too. Once these results contain 20,000 node names in total, the results of later workloads omit the names.
+    See RV(results[].nodes_listed).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

@@ -14,8 +14,8 @@ description:
   - Never reads Secrets. The only ConfigMap that it reads is the status of Cluster Autoscaler, from which it saves the
     node groups.
   - Omits the commands, environment variables, probes and messages of pods.
-  - Omits all annotations, except the Kubernetes annotations. If the gate needs another annotation of an Ingress, the
-    module saves its key without its value.
+  - Omits all annotations, except a fixed list that the checks read, such as C(kubernetes.io/ingress.class). If the gate
+    needs another annotation of an Ingress, the module saves its key without its value.
 options:
   path:
     description: Path of the snapshot. Its directory must exist.
