@@ -253,7 +253,7 @@ class Queue:
 
 
 def _arrival(info: PodInfo, lost: NodeSet) -> bytes:
-    """Return a key that shuffles the pods of each loss anew. It reads what they ask for, so that no name decides."""
+    """Return a key that gives each loss its own order. The key reads what a pod asks for, and not its name."""
     rules = (info.required_nodes, info.tolerations, info.affinity, info.anti_affinity, info.spread, info.claim_names)
     shape = sorted(info.requests.items()), sorted(info.node_selector.items()), [len(each or ()) for each in rules]
     return sha256(f"{lost:x} {shape}".encode()).digest()
