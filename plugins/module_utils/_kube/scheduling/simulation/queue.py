@@ -254,8 +254,13 @@ class Queue:
 
 def _arrival(info: PodInfo, lost: NodeSet) -> bytes:
     """Return a key that gives each loss its own order. The key reads what a pod asks for, and not its name."""
-    rules = (info.required_nodes, info.tolerations, info.affinity, info.anti_affinity, info.spread, info.claim_names)
-    shape = sorted(info.requests.items()), sorted(info.node_selector.items()), [len(each or ()) for each in rules]
+    counts = [0]
+    if info.required_nodes:
+        counts = [len(info.required_nodes)]
+    # These rules can contain the name of the workload, so only their number counts.
+    for rules in (info.tolerations, info.affinity, info.anti_affinity, info.spread, info.claim_names):
+        counts.append(len(rules))
+    shape = sorted(info.requests.items()), sorted(info.node_selector.items()), counts
     return sha256(f"{lost:x} {shape}".encode()).digest()
 
 
