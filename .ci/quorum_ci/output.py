@@ -13,6 +13,9 @@ CLOSING_LINE = re.compile(r"=+ .*\b(?:passed|failed|errors?|skipped)\b.* in [\d.
 SKIPPED_TESTS = re.compile(r"SKIPPED \[(\d+)\] (?:\S*/)?(\S+?)(?::\d+)?: (.+)")
 # A line of the same summary, such as "FAILED tests/test_a.py::test_b[c] - assert 1 == 2".
 FAILED_TEST = re.compile(r"(?:FAILED|ERROR) (\S+\.py\b.*)")
+# The heading of a failure, and a line of its error. The summary leaves the error out if the name fills the line.
+FAILURE = re.compile(r"_+ (?:ERROR at \w+ of )?(test.*) _+$")
+ERROR_LINE = re.compile(r"E +(\S.*)")
 OUTCOMES = ("failed", "error", "passed", "skipped", "xfailed")
 
 # Lines of pytest, ansible-test and uv, and the status that each stands for.
@@ -41,6 +44,8 @@ class Output:
         self.counts: Counter[str] = Counter()
         self.skipped: list[str] = []
         self.failed: list[str] = []
+        self._failure = ""
+        self._errors: dict[str, str] = {}
         self._phase = ""
         self._tasks = 0
         self._packages = 0
@@ -55,7 +60,12 @@ class Output:
         elif match := SKIPPED_TESTS.match(line):
             self.skipped.append(match.expand(r"\1 of the tests in \2: \3"))
         elif match := FAILED_TEST.match(line):
-            self.failed.append(match[1])
+            error = self._errors.get(match[1].partition("::")[2])
+            self.failed.append(f"{match[1]} - {error}" if error else match[1])
+        elif match := FAILURE.match(line):
+            self._failure = match[1]
+        elif match := ERROR_LINE.match(line):
+            self._errors.setdefault(self._failure, match[1])
         elif (match := MESSAGE.match(line)) and match[1].startswith("skipped: "):
             self.skipped.append(match[1].removeprefix("skipped: "))
         elif match:

@@ -133,6 +133,15 @@ def test_the_summary_names_the_first_failed_tests(run, tmp_path):
     assert len("Failed in a: ") + runner.MAX_FAILURE_LENGTH == len(lines[1])
 
 
+def test_the_summary_has_the_error_of_a_test_whose_name_fills_the_line(run, tmp_path):
+    name = "test_" + "x" * 80
+    (tmp_path / "test_x.py").write_text(f"def {name}(): raise ValueError('first\\nsecond')")
+
+    jobs, _display = run(Step("a", f"cd {tmp_path}; env -i {sys.executable} -m pytest -rf"))
+
+    assert [f"Failed in a: test_x.py::{name} - ValueError: first"] == runner.failed_lines(jobs)
+
+
 @pytest.mark.parametrize(
     ("expected", "text"),
     [
