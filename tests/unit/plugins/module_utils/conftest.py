@@ -18,10 +18,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._verification.host imp
 from ansible_collections.quorum.kube.plugins.module_utils._verification.host import read_only as checks
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_host import SimulatedHost, Tls
 from ansible_collections.quorum.kube.tests.unit.plugins.simulated_node import SimulatedNode
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 
 # A property fails by what it finds, not by how busy the machine is.
-settings.register_profile("quorum.kube", deadline=None)
+settings.register_profile("quorum.kube", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("quorum.kube")
 
 
