@@ -219,6 +219,8 @@ def arrives(receiver):
 def clusters(tmp_path_factory):
     if os.geteuid() or not (shutil.which("nft") and shutil.which("ip")):
         pytest.skip("needs root, nft and ip")
+    if os.uname().release.startswith("7.3."):
+        pytest.skip("a machine with Linux 7.3 can stop during these tests, for an unknown reason")
     try:
         plugins = find_cni_plugins()
     except BinariesMissing as reason:
