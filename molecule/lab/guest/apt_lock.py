@@ -1,29 +1,25 @@
 """Hold the locks of apt, like unattended-upgrades after the first boot.
 
-They are released 10 s after the first apt-get that needs them has started, or after 20 minutes.
+They are released 10 s after another process has first tried to get one, or after 20 minutes.
 """
 
 import contextlib
+import ctypes
 import fcntl
-import pathlib
+import select
+import sys
 import time
 
 LOCKS = ("/var/lib/dpkg/lock-frontend", "/var/lib/apt/lists/lock")
+IN_OPEN = 0x20
 
-
-def is_needed() -> bool:
-    for path in pathlib.Path("/proc").glob("[0-9]*/cmdline"):
-        with contextlib.suppress(OSError):
-            command = path.read_bytes()
-            if b"apt-get\0" in command and b"Dir::State" not in command and b"--simulate" not in command:
-                return True
-    return False
-
-
+# An apt-get that fails at a lock lives too briefly to be found among the processes.
+libc = ctypes.CDLL(None)
+events = libc.inotify_init()
 with contextlib.ExitStack() as stack:
     for name in LOCKS:
         fcntl.lockf(stack.enter_context(open(name, "w", encoding="ascii")), fcntl.LOCK_EX)
-    end = time.monotonic() + 1200
-    while time.monotonic() < end and not is_needed():
-        time.sleep(0.1)
+        if libc.inotify_add_watch(events, name.encode(), IN_OPEN) < 0:
+            sys.exit(f"inotify cannot watch {name}")
+    select.select([events], [], [], 1200)
     time.sleep(10)
