@@ -11,6 +11,7 @@ from ansible import constants, context
 from ansible.plugins.action import ActionBase
 
 from ...plugin_utils._cluster.inventory.hostvars import cluster_hosts
+from ...plugin_utils._run.connections import connection_errors
 from ...plugin_utils._run.core_versions import TESTED, untested_core
 from ...plugin_utils._run.imports import importing_playbooks
 from ...plugin_utils._run.limit import limit_errors
@@ -42,6 +43,7 @@ class ActionModule(ActionBase):
             transfer_method=str(self._templar.template(task_vars.get("ansible_ssh_transfer_method"))),
         )
         lines = [*_inventory_errors(task_vars), *limit_errors(task_vars), *settings_errors(settings)]
+        lines += connection_errors(task_vars, self._task.get_play().connection)
         lines += play_errors(self._task.get_play().vars, task_vars, self._templar.template)
         playbooks = importing_playbooks(context.CLIARGS.get("args", ()), self._loader, self._templar)
         lines += directory_errors(playbooks, task_vars, self._loader)

@@ -14,6 +14,7 @@ description:
     One message has all lines to add to C(ansible.cfg).
   - Fails if the inventory has no host of a cluster, or if C(--limit) negates a name that it lacks.
   - Fails if only the play, or only a file beside the user's playbook, sets a variable that must be in the inventory.
+  - Fails if ansible-core could give a host without C(ansible_connection) the connection of another host.
   - Warns if the collection is not tested with this minor version of ansible-core.
 extends_documentation_fragment:
   - quorum.kube.attributes

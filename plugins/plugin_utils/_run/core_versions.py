@@ -10,7 +10,12 @@ from ansible import release
 TESTED = ("2.20", "2.21", "2.22")
 
 
+def running_core() -> str:
+    """Return the minor version of the running ansible-core, such as "2.22"."""
+    return ".".join(release.__version__.split(".")[:2])
+
+
 def untested_core() -> str | None:
-    """Return the minor version of the running ansible-core, such as "2.23", or None if it is in `TESTED`."""
-    minor = ".".join(release.__version__.split(".")[:2])
+    """Return `running_core()`, or None if that version is in `TESTED`."""
+    minor = running_core()
     return None if minor in TESTED else minor

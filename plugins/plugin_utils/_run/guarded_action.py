@@ -18,6 +18,7 @@ from ...module_utils._base.host.waits import PROGRESS, Progress, run_to_end
 from .._cluster.identity import Expected, as_line, parse_identity
 from .._cluster.inventory.findings import ERROR, downgrade_ignored
 from .._values.plain import plain
+from .connections import delegate_error
 from .limit import parse_limit
 from .output import show
 
@@ -47,6 +48,12 @@ class GuardedAction(ActionBase):
 
         if self._task.delegate_to and (objection := parse_limit(variables).objection(host, module, options)):
             return {"failed": True, "msg": objection}
+        # The playbooks refuse such an inventory at their start, but a role can run without them.
+        if self._task.delegate_to and self._task.loop:
+            default = self._task.get_play().connection
+            own = variables["ansible_delegated_vars"][host]
+            if error := delegate_error(host, own, self._connection, default):
+                return {"failed": True, "msg": error}
         # A host that was down or excluded when the run began can respond to any later task.
         is_the_check = module == _IDENTITY and not options
         if not is_the_check and host in variables.get("__run", {}).get("unchecked", ()):
