@@ -465,10 +465,10 @@ releases:
           has one value in the inventory, and another in ``group_vars`` or ``host_vars``
           beside your own playbook, keep only one value, in the inventory. Each playbook
           now stops at such a conflict. It used to ignore the value beside your playbook.
-        - 'Cluster operators, before you run ``site`` - If one host has ``ansible_connection:
-          local``, set ``ansible_connection: ssh`` for the other hosts. Each playbook
-          now stops without that variable, because ansible-core 2.21 and 2.22 ran
-          some tasks of the other hosts on the controller.'
+        - 'Cluster operators, before you run ``site`` - If one host has another ``ansible_connection``
+          than ``ssh``, such as ``local``, set ``ansible_connection: ssh`` for the
+          other hosts. With ansible-core 2.21 or newer, each playbook now stops without
+          that variable, because some tasks could run on the wrong machine.'
         - Cluster operators, before you run ``site`` - If you have your own ``imageRepository``
           and Kubernetes 1.34 or newer, provide the image of metrics-server 0.9.2.
           ``site`` updates metrics-server to that version.

@@ -11,7 +11,7 @@
       - --inventory={{ playbook_dir }}/steps/load_balancers.yml
       - --extra-vars=kube_ha_mode=keepalived kube_ha_address={{ vip }} kube_ha_name=new.k8s.example.com
       - --extra-vars=kube_ha_port=8443
-    # localhost is the last, because ansible-core 2.21 and 2.22 would keep its connection for the next items.
+    # localhost comes last, because ansible-core 2.21 and 2.22 would keep its connection for the next items.
     clients:
       - {host: master-3, kubeconfig: /etc/kubernetes/admin.conf}
       - {host: node-2, kubeconfig: /etc/kubernetes/kubelet.conf}
