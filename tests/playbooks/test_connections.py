@@ -67,3 +67,11 @@ def test_a_loop_uses_the_connection_of_the_play_for_a_host_without_its_own(tmp_p
     play = LOOP.replace("  tasks:", "  connection: ansible.builtin.local\n  tasks:")
 
     assert "ok: [m1 -> m2]" in run_playbook(tmp_path, play, {"m1": LOCAL, "m2": UNSET})
+
+
+def test_a_loop_on_the_unaffected_ansible_core_can_use_the_connection_of_its_task(tmp_path):
+    prelude = "import ansible.release\nansible.release.__version__ = '2.20.0'"
+
+    output = run_playbook(tmp_path, f"{LOOP}      connection: local\n", {"m1": LOCAL, "m2": UNSET}, prelude=prelude)
+
+    assert "ok: [m1 -> m2]" in output, output

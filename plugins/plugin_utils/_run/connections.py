@@ -42,6 +42,8 @@ def connection_errors(task_vars: Mapping[str, Any], default: str) -> list[str]:
 
 def delegate_error(host: str, host_vars: Mapping[str, Any], used: ConnectionBase, default: str) -> str:
     """Return why a loop must not run its task for this delegate, or "" if the delegate has its own connection."""
+    if running_core() == _UNAFFECTED:
+        return ""
     if host_vars.get("ansible_connection") is not None or used.matches_name([default]):
         return ""
     return (
