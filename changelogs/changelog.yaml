@@ -458,17 +458,19 @@ releases:
           2.4.4 and etcd 3.6.18, one node at a time. To keep your versions, set ``container_runtime_version``
           and ``etcd_version`` in the inventory.
         - Cluster operators, before you run ``site`` - If a registry redirects from
-          HTTPS to HTTP, or to another class of non-public addresses, follow "A registry
-          that redirects" in ``docs/mirrors.md``. containerd 2.4.4 refuses these redirects.
-          That affects Alibaba Cloud's Enterprise registry inside a VPC.
+          HTTPS to HTTP, or from one range of non-public addresses to another, such
+          as from a private address to 100.64.0.0/10, follow "A registry that redirects"
+          in ``docs/mirrors.md``. containerd 2.4.4 refuses these redirects. That affects
+          Alibaba Cloud's Enterprise registry inside a VPC.
         - Cluster operators, before you run ``site`` - If a variable of the collection
           has one value in the inventory, and another in ``group_vars`` or ``host_vars``
           beside your own playbook, keep only one value, in the inventory. Each playbook
           now stops at such a conflict. It used to ignore the value beside your playbook.
         - 'Cluster operators, before you run ``site`` - If one host has another ``ansible_connection``
           than ``ssh``, such as ``local``, set ``ansible_connection: ssh`` for the
-          other hosts. With ansible-core 2.21 or newer, each playbook now stops without
-          that variable, because some tasks could run on the wrong machine.'
+          other hosts, for example in ``group_vars/all``. With ansible-core 2.21 or
+          newer, each playbook now stops without that variable, because some tasks
+          could run on the wrong machine.'
         - Cluster operators, before you run ``site`` - If you have your own ``imageRepository``
           and Kubernetes 1.34 or newer, provide the image of metrics-server 0.9.2.
           ``site`` updates metrics-server to that version.
@@ -486,22 +488,23 @@ releases:
           set ``kube_version``, run ``upgrade``, or set ``kube_version`` to ``1.37.2``.
           The default is now 1.37.4, because the scheduler of 1.37.2 can crash.
         - Cluster operators, before you run ``upgrade`` - If a hook must run before
-          an API server restarts, run its tasks before the upgrade. The hooks of a
-          control plane node now run only around its drain, once for each version.
-          They no longer run around the restart of its static pods.
+          an API server restarts, run the tasks of that hook yourself, before you
+          run ``upgrade``. The hooks of a control plane node now run only around its
+          drain, once for each version. They no longer run around the restart of its
+          static pods.
         - Cluster operators, for backups - With a repository, ``backup`` now also
-          sends the cluster and the volumes, and waits for the uploads. If a script
-          runs ``backup``, allow it enough time. ``backup`` fails if a volume is not
-          saved, so list each PersistentVolumeClaim that you do not need, or that
-          you save yourself, in ``kube_volume_backup_exclude``.
+          uploads the backup of the cluster and the data of the volumes to the repository.
+          It waits for the uploads. If a script runs ``backup``, allow it enough time.
+          ``backup`` fails if a volume is not saved, so list each PersistentVolumeClaim
+          that you do not need, or that you save yourself, in ``kube_volume_backup_exclude``.
         - Cluster operators, for restores - If a volume cannot be restored, ``restore``
           does all its other work, and then fails. ``restore --check`` fails, too.
           To accept the loss of a volume, list its PersistentVolumeClaim in ``kube_volume_backup_exclude``.
-        - Gate users, CEL rules - Install the extra ``cel`` with Python 3.14, or add
-          ``--dry-run=server``. If the gate skips a CEL rule because that library
-          is missing, the check is now ``incomplete``, with the exit code 3. ``manifest``
-          with ``state=present``, and the add-ons, only warn, and still apply the
-          manifests.
+        - Gate users, CEL rules - Install the CEL library with ``pip install ".[cel]"``
+          in your clone, or add ``--dry-run=server``. The library needs Python 3.14
+          or older. If the gate skips a CEL rule because the CEL library is missing,
+          the check is now ``incomplete``, with the exit code 3. ``manifest`` with
+          ``state=present``, and the add-ons, only warn, and still apply the manifests.
         - 'Gate users, CI - If you have copied the GitLab template, copy it again,
           so that it installs the library for CEL rules. If pre-commit runs with Python
           3.15, add ``language_version: python3.14`` to the hook.'
@@ -518,14 +521,21 @@ releases:
           workload is only in the cluster. Lower ``minReplicas``, raise the quota,
           or add nodes.
         - Gate users, new errors - A Pod without a controller gets the error ``quota-exceeded``
-          if it fits in its ResourceQuota only after old pods have stopped, because
-          the apply fails at once. Raise the quota, or create the Pod in a later step.
+          if its ResourceQuota has no room at the moment of the apply. Old pods that
+          have not stopped yet still count at that moment. Raise the quota, or create
+          the Pod in a later step.
         - Gate users, new errors - A pod of another scheduler, such as Volcano, is
           rejected if it is larger than each node, and no autoscaler can add a larger
           node. Lower its requests, or add a larger node.
-        - Gate users, new errors - In the job of an operator, a count that is not
-          an integer, such as a quoted ``replicas``, is an error. Write the count
-          as an integer. The gate used to assume the default count.
+        - Gate users, new errors - In a custom resource that describes a job, such
+          as a PyTorchJob, each count must be an integer. For example, ``replicas``
+          in quotes is an error. Write the count as an integer. The gate used to assume
+          the default count.
+        - 'Gate users, new errors - The finding ``preempts`` is now an error if the
+          preempted pod cannot be replaced, or if the preemption makes its Job fail.
+          Add capacity. If the pod is meant to be preempted, give it a PriorityClass
+          with a negative value. To keep the warning, add ``findings: {preempts: warning}``
+          to your policy.'
         - Gate users, new errors - With a live cluster, the gate reports a key that
           a pod needs but a ConfigMap or Secret of the cluster lacks. It also reports
           a change of an immutable ConfigMap or Secret. Correct your manifests. The
@@ -534,24 +544,21 @@ releases:
           would reject the replacement of an evicted pod. Raise the quota before the
           drain. Simulated node failures count the quotas, too. The replacement has
           the workload's current template, and the current defaults of the LimitRanges.
-        - 'Gate users, new errors - ``preempts`` is now an error if the preempted
-          pod cannot be replaced, or if its Job fails. Add capacity. If the pod is
-          meant to be preempted, give it a PriorityClass with a negative value. To
-          keep the warning, add ``findings: {preempts: warning}`` to your policy.'
-        - 'Gate users, node failures - If the pods survive a node failure only in
-          some orders of their restarts, the failure is ``tight``. It now always has
-          ``survives: false`` and the warning ``loss-not-survived``, and it violates
-          the policy requirement ``survive_node_loss``. Add capacity, or waive the
-          finding. Before, the result depended on the names of the workloads.'
+        - 'Gate users, node failures - After a node failure, the pods may fit on the
+          other nodes only if they are scheduled in a certain order. The gate marks
+          that failure as ``tight``. Such a failure now always has ``survives: false``
+          and the warning ``loss-not-survived``, and it violates the policy requirement
+          ``survive_node_loss``. Add capacity, or waive the finding. Before, the result
+          depended on the names of the workloads.'
         - Gate users, permissions - If you have written your own role for the gate,
           allow it to list HorizontalPodAutoscalers. The capacity table of ``--survive``,
           and ``--drain-remove``, now read them. The role in ``examples/gate/reader-role.yml``
           already allows that.
-        - Gate users, planned nodes - If you have subtracted the requests of DaemonSets
-          from the ``allocatable`` of a planned node, undo that. The gate now places
-          the pods of DaemonSets on each node that has no pods, such as a node in
-          a second ``--snapshot``. If a release then no longer fits, plan larger nodes,
-          or more nodes.
+        - Gate users, planned nodes - A planned node does not exist yet, and you describe
+          it in a second ``--snapshot``. If you have subtracted the requests of DaemonSets
+          from its ``allocatable``, undo that. The gate now places the pods of DaemonSets
+          on each node that has no pods. If a release then no longer fits, plan larger
+          nodes, or more nodes.
         - Gate users, snapshots - Save your snapshots again. Older snapshots still
           open, but they do not show whether a pod writes to a ``hostPath`` below
           ``/etc``, or whether an error has cut the file short.
@@ -571,9 +578,9 @@ releases:
           default, because Ansible prints them.
         - Playbook authors, ``manifest`` - With ``state=gated``, the task now checks
           against the cluster that the ``environment`` of the task or play names.
-          It fails if only the ``module_defaults`` of ``kubernetes.core`` name a cluster.
-          Set ``kubeconfig`` in the task to check against that cluster, or set ``live=false``
-          to keep the check offline.
+          The task fails if the cluster is set in the ``module_defaults`` of ``kubernetes.core``,
+          and nowhere else. Set ``kubeconfig`` in the task to check against that cluster,
+          or set ``live=false`` to keep the check offline.
         - Playbook authors, ``schedule_info`` - To ask whether a second copy of a
           running workload fits, give the copy another name. A workload that already
           runs is now checked as an update, so its pods count only once.
