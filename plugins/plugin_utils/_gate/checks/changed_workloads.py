@@ -110,6 +110,8 @@ def _default_findings(request: Request, result: GateResult, documents: Sequence[
     values = (each.value for each in documents if each.value["kind"] in ("LimitRange", "ResourceQuota"))
     applied = [in_namespace(value, result.namespace) for value in values]
     snapshot, gates, profiles = request.snapshot.with_all_pods(), request.manifests.gates, request.cluster.profiles
+    if not any(namespaced_name(pod)[0] in subjects for pod in snapshot.of("Pod")):
+        return  # A new namespace has no pod to replace, and the two simulated clusters are expensive.
     before, after = (Scheduler(snapshot, objects, gates, profiles) for objects in ((), applied))
     released = {workload.template.key for workload in result.workloads}
     by_subject: dict[Subject, dict[str, str]] = {}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import gc
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -54,6 +55,7 @@ class Trials:
             return None
         self.left -= 1
         request.options.schedule.progress("trying fixes")
+        gc.collect(0)  # The cluster of the last check has reference cycles, and the gate rarely collects garbage.
         try:
             return self._check(request.with_schedule(suggests=False, max_explained=0, progress=silent))
         except InputError:
