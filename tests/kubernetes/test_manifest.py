@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.kubernetes.crowded import wait_for
 from ansible_collections.quorum.kube.tests.kubernetes.shared_plane import blank_plane
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 
@@ -84,6 +85,7 @@ def rules_of(result: dict[str, Any], severity: str = "error") -> list[str]:
 @pytest.fixture(scope="module")
 def before(plane: ControlPlane) -> dict[str, str]:
     """What stands before the first fault, and has to stand after each."""
+    wait_for(lambda: plane.client.list("Service", namespace="default"), "the API server's own Service")
     return resource_versions(plane.client)
 
 
