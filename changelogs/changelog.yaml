@@ -466,11 +466,11 @@ releases:
           has one value in the inventory, and another in ``group_vars`` or ``host_vars``
           beside your own playbook, keep only one value, in the inventory. Each playbook
           now stops at such a conflict. It used to ignore the value beside your playbook.
-        - 'Cluster operators, before you run ``site`` - If one host has another ``ansible_connection``
-          than ``ssh``, such as ``local``, set ``ansible_connection: ssh`` for the
-          other hosts, for example in ``group_vars/all``. With ansible-core 2.21 or
-          newer, each playbook now stops without that variable, because some tasks
-          could run on the wrong machine.'
+        - 'Cluster operators, before you run ``site`` - If the ``ansible_connection``
+          of a host of the cluster is not ``ssh``, but for example ``local``, set
+          ``ansible_connection: ssh`` for the other hosts, for example in ``group_vars/all``.
+          With ansible-core 2.21 or newer, each playbook now refuses such an inventory
+          until you set the variable, because some tasks could run on the wrong machine.'
         - Cluster operators, before you run ``site`` - If you have your own ``imageRepository``
           and Kubernetes 1.34 or newer, provide the image of metrics-server 0.9.2.
           ``site`` updates metrics-server to that version.
@@ -485,8 +485,9 @@ releases:
           next run installs Calico 3.33.1, which has other images, and limits the
           size of Calico's own policies. Older clusters get 3.32.4.
         - Cluster operators, before you run ``site`` - If your inventory does not
-          set ``kube_version``, run ``upgrade``, or set ``kube_version`` to ``1.37.2``.
-          The default is now 1.37.4, because the scheduler of 1.37.2 can crash.
+          set ``kube_version``, run ``upgrade``, or set ``kube_version`` to the old
+          default, ``1.37.2``. The default is now 1.37.4, because the scheduler of
+          1.37.2 can crash.
         - Cluster operators, before you run ``upgrade`` - If a hook must run before
           an API server restarts, run the tasks of that hook yourself, before you
           run ``upgrade``. The hooks of a control plane node now run only around its
@@ -536,15 +537,15 @@ releases:
           Add capacity. If the pod is meant to be preempted, give it a PriorityClass
           with a negative value. To keep the warning, add ``findings: {preempts: warning}``
           to your policy.'
-        - Gate users, new errors - With a live cluster, the gate reports a key that
-          a pod needs but a ConfigMap or Secret of the cluster lacks. It also reports
-          a change of an immutable ConfigMap or Secret. Correct your manifests. The
-          gate does not keep the values that it reads.
+        - Gate users, new errors - With a live cluster, the gate reports an error
+          if a pod needs a key, and that key is missing from the ConfigMap or Secret
+          in the cluster. It also reports a change of an immutable ConfigMap or Secret.
+          Correct your manifests. The gate does not keep the values that it reads.
         - Gate users, new errors - ``--drain`` reports ``drain-loses-pod`` if a ResourceQuota
           would reject the replacement of an evicted pod. Raise the quota before the
           drain. Simulated node failures count the quotas, too. The replacement has
           the workload's current template, and the current defaults of the LimitRanges.
-        - 'Gate users, node failures - After a node failure, the pods may fit on the
+        - 'Gate users, node failures - After some node failures, the pods fit on the
           other nodes only if they are scheduled in a certain order. The gate marks
           that failure as ``tight``. Such a failure now always has ``survives: false``
           and the warning ``loss-not-survived``, and it violates the policy requirement
@@ -578,9 +579,9 @@ releases:
           default, because Ansible prints them.
         - Playbook authors, ``manifest`` - With ``state=gated``, the task now checks
           against the cluster that the ``environment`` of the task or play names.
-          The task fails if the cluster is set in the ``module_defaults`` of ``kubernetes.core``,
-          and nowhere else. Set ``kubeconfig`` in the task to check against that cluster,
-          or set ``live=false`` to keep the check offline.
+          The task fails if the ``module_defaults`` of ``kubernetes.core`` are the
+          only place that sets the cluster. Set ``kubeconfig`` in the task to check
+          against that cluster, or set ``live=false`` to keep the check offline.
         - Playbook authors, ``schedule_info`` - To ask whether a second copy of a
           running workload fits, give the copy another name. A workload that already
           runs is now checked as an update, so its pods count only once.
